@@ -58,7 +58,7 @@ final class BookingChecker {
             }
         }
         grantedNs.keySet().retainAll(state.held().keySet());
-        state.held().keySet().forEach(token -> grantedNs.putIfAbsent(token, nowNs));
+        state.held().values().forEach(slot -> grantedNs.putIfAbsent(slot.token(), nowNs));
     }
 
     private static boolean isWaiting(final OpenInvocation one) {

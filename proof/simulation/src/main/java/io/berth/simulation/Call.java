@@ -2,6 +2,7 @@ package io.berth.simulation;
 
 import io.berth.placement.EgressMessage;
 import io.berth.placement.IngressMessage;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -10,6 +11,7 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -82,11 +84,15 @@ public final class Call {
 
         private final List<Field> fields;
 
+        /** Of the message, or null. */
+        private final Constructor<?> constructor;
+
         /** The last field, or null where the message has none. */
         private final Group group;
 
         private final String name;
         private final List<String> parameters;
+        private final Map<String, Integer> positions = new HashMap<>();
 
         /**
          * @param method null for an element or the end of a group.
@@ -100,7 +106,7 @@ public final class Call {
             fields = message == null ? List.of() : fields(message);
             final Field last = fields.isEmpty() ? null : fields.get(fields.size() - 1);
             group = last != null && last.getType() == List.class ? new Group(last) : null;
-            name = group == null ? called : "begin" + message.getSimpleName();
+            name = (group == null ? called : "begin" + message.getSimpleName()).intern();
             parameters =
                     Stream.concat(
                                     Arrays.stream(ofMethod).limit(before).map(Parameter::getName),
@@ -108,6 +114,15 @@ public final class Call {
                                             .limit(fields.size() - (group == null ? 0 : 1))
                                             .map(Field::getName))
                             .toList();
+            parameters.forEach(one -> positions.put(one.intern(), parameters.indexOf(one)));
+            constructor = message == null ? null : constructorOf(message);
+        }
+
+        private static Constructor<?> constructorOf(final Class<?> message) {
+            return Arrays.stream(message.getConstructors())
+                    .filter(one -> message.isRecord() || one.getParameterCount() == 0)
+                    .findFirst()
+                    .orElseThrow();
         }
 
         private static Form of(final Method method, final Class<?> message) {
@@ -172,10 +187,10 @@ public final class Call {
         }
 
         private Object newMessage(final Object[] values) throws ReflectiveOperationException {
-            if (message.isRecord()) {
-                return message.getConstructors()[0].newInstance(values);
+            if (constructor.getParameterCount() > 0) {
+                return constructor.newInstance(values);
             }
-            final Object made = message.getConstructor().newInstance();
+            final Object made = constructor.newInstance();
             for (int i = 0; i < values.length; i++) {
                 fields.get(i).set(made, values[i]);
             }
@@ -194,7 +209,7 @@ public final class Call {
 
     /** True if there is a value of this name. */
     public boolean has(final String parameter) {
-        return form.parameters.contains(parameter);
+        return form.positions.containsKey(parameter);
     }
 
     /** A numeric argument by the name of its parameter. */
@@ -254,8 +269,8 @@ public final class Call {
     }
 
     private int position(final String parameter) {
-        final int position = form.parameters.indexOf(parameter);
-        if (position < 0) {
+        final Integer position = form.positions.get(parameter);
+        if (position == null) {
             throw new IllegalArgumentException(name() + " has no parameter " + parameter);
         }
         return position;

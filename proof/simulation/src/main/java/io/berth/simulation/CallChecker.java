@@ -10,9 +10,9 @@ import io.berth.simulation.ends.EndsTable;
 import io.berth.simulation.ends.LoggedEnd;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /** What callers were told: each call ends once, in time, and its end is true. */
@@ -30,7 +30,7 @@ public final class CallChecker {
 
     private final LongSupplier nowNs;
     private final AnswerChecker answers;
-    private final Map<Long, SimulatedCall> calls = new TreeMap<>();
+    private final Map<Long, SimulatedCall> calls = new LinkedHashMap<>();
     private final List<Told> told = new ArrayList<>();
 
     /** By invocation, the call that began last for it: a request may serve another than its own. */

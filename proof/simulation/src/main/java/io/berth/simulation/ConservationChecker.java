@@ -1,6 +1,7 @@
 package io.berth.simulation;
 
 import io.berth.schemas.protocol.SandboxState;
+import org.agrona.collections.LongHashSet;
 
 /**
  * Nothing waits for what is there, by the limits that operators were told: at rest no invocation
@@ -20,9 +21,15 @@ final class ConservationChecker {
         if (!step.before().isAtRest() || !step.after().isAtRest()) {
             return;
         }
+        // The answer is the same for all that wait for one function.
+        final LongHashSet asked = new LongHashSet();
         for (final OpenInvocation one : step.after().open().values()) {
             final OpenInvocation before = step.before().open().get(one.invocationId());
-            if (one.isQueued() && before != null && before.isQueued() && couldRun(one, step)) {
+            if (one.isQueued()
+                    && before != null
+                    && before.isQueued()
+                    && asked.add(one.functionId())
+                    && couldRun(one, step)) {
                 throw new CheckFailure(
                         "waits though a sandbox is idle and all limits leave a slot: " + one);
             }
@@ -33,28 +40,27 @@ final class ConservationChecker {
         final KnownLimits.Function function = limits.function(one.functionId());
         final String tenant = function.settings().tenant();
         final StateView after = step.after();
-        if (function.isDeleted()
+        if (!hasIdle(function, step)
+                || function.isDeleted()
                 || function.isDisabled()
                 || limits.inFlight(tenant, after) >= limits.tenant(tenant).concurrencyLimit()
                 || OrderChecker.leavesRoom(tenant, step.before())
                 || OrderChecker.leavesRoom(tenant, after)) {
             return false;
         }
-        final boolean hasSlot =
-                function.isReserved()
-                        ? after.inFlight(function.id) < function.settings().reservedConcurrency()
-                        : limits.unreservedInFlight(tenant, after) < limits.unreserved(tenant);
-        return hasSlot && hasIdle(function, step);
+        return function.isReserved()
+                ? after.inFlight(function.id) < function.settings().reservedConcurrency()
+                : limits.unreservedInFlight(tenant, after) < limits.unreserved(tenant);
     }
 
     private boolean hasIdle(final KnownLimits.Function function, final Step step) {
         for (final LiveSandbox sandbox : step.after().sandboxes().values()) {
-            final LiveSandbox before = step.before().sandboxes().get(sandbox.sandboxId());
+
             if (sandbox.functionId() == function.id
                     && sandbox.functionVersion() == function.version()
                     && sandbox.state() == SandboxState.IDLE
                     && sandbox.pooled()
-                    && sandbox.equals(before)
+                    && sandbox.equals(step.before().sandboxes().get(sandbox.sandboxId()))
                     && isInUse(step.before().workers().get(sandbox.workerId()))
                     && isInUse(step.after().workers().get(sandbox.workerId()))) {
                 return true;

@@ -1,9 +1,10 @@
 package io.berth.simulation;
 
 import io.berth.placement.PlacementStateMachine;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** What the checkers read of a state machine. */
 public final class HeartView {
@@ -16,11 +17,10 @@ public final class HeartView {
 
     /** What the log holds now. */
     public static StateView of(final PlacementStateMachine machine) {
-        final Map<Long, HeldSlot> held = new TreeMap<>();
+        final List<HeldSlot> held = new ArrayList<>();
         machine.forEachHeldSlot(
                 (workerId, incarnation, sandboxId, slot, token, invocationId, functionId, state) ->
-                        held.put(
-                                token,
+                        held.add(
                                 new HeldSlot(
                                         workerId,
                                         incarnation,
@@ -30,11 +30,10 @@ public final class HeartView {
                                         invocationId,
                                         functionId,
                                         state)));
-        final Map<Long, OpenInvocation> open = new TreeMap<>();
+        final List<OpenInvocation> open = new ArrayList<>();
         machine.forEachInvocation(
                 (id, state, functionId, clientId, requestSlot, sequence, token, deadlineNs) ->
-                        open.put(
-                                id,
+                        open.add(
                                 new OpenInvocation(
                                         id,
                                         state,
@@ -44,10 +43,12 @@ public final class HeartView {
                                         sequence,
                                         token,
                                         deadlineNs)));
+        held.sort((a, b) -> Long.compare(a.token(), b.token()));
+        open.sort((a, b) -> Long.compare(a.invocationId(), b.invocationId()));
         return new StateView(
                 machine.clusterTimeNs(),
-                held,
-                open,
+                new IdMap<>(held, HeldSlot::token),
+                new IdMap<>(open, OpenInvocation::invocationId),
                 sandboxesOf(machine),
                 workersOf(machine),
                 tenantsOf(machine),
@@ -56,11 +57,10 @@ public final class HeartView {
     }
 
     private static Map<Long, LiveSandbox> sandboxesOf(final PlacementStateMachine machine) {
-        final Map<Long, LiveSandbox> sandboxes = new LinkedHashMap<>();
+        final List<LiveSandbox> sandboxes = new ArrayList<>();
         machine.forEachSandbox(
                 (id, functionId, version, workerId, memoryMb, state, pooled) ->
-                        sandboxes.put(
-                                id,
+                        sandboxes.add(
                                 new LiveSandbox(
                                         id,
                                         functionId,
@@ -69,15 +69,14 @@ public final class HeartView {
                                         memoryMb,
                                         state,
                                         pooled)));
-        return sandboxes;
+        return new IdMap<>(sandboxes, LiveSandbox::sandboxId);
     }
 
     private static Map<Long, LiveWorker> workersOf(final PlacementStateMachine machine) {
-        final Map<Long, LiveWorker> workers = new LinkedHashMap<>();
+        final List<LiveWorker> workers = new ArrayList<>();
         machine.forEachWorker(
                 (id, incarnation, name, zone, state, memoryMb, usedMb, most, sandboxes) ->
-                        workers.put(
-                                id,
+                        workers.add(
                                 new LiveWorker(
                                         id,
                                         incarnation,
@@ -88,7 +87,7 @@ public final class HeartView {
                                         usedMb,
                                         most,
                                         sandboxes)));
-        return workers;
+        return new IdMap<>(workers, LiveWorker::workerId);
     }
 
     private static Map<String, LiveTenant> tenantsOf(final PlacementStateMachine machine) {

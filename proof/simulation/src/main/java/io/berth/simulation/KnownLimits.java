@@ -159,7 +159,7 @@ final class KnownLimits {
     /** Sum of the reservations of the tenant's functions. */
     long reserved(final String tenant) {
         long sum = 0;
-        for (final Function function : functions()) {
+        for (final Function function : functions.values()) {
             if (function.settings.tenant().equals(tenant) && function.isReserved()) {
                 sum += function.settings.reservedConcurrency();
             }

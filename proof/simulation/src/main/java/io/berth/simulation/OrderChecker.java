@@ -51,11 +51,12 @@ final class OrderChecker {
     }
 
     private boolean isRecalledFree(final Step step) {
-        return step.entry().stream()
-                .anyMatch(
-                        event ->
-                                event.name().equals("workerEvent")
-                                        && recalled.contains(event.number("token")));
+        for (final Call event : step.entry()) {
+            if (event.name().equals("workerEvent") && recalled.contains(event.number("token"))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void onInvoke(final Step step) {

@@ -3,6 +3,7 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -36,7 +37,7 @@ final class PayloadNetwork {
     /** Messages in a thousand that take up to three seconds. */
     private final int slowPerMille;
 
-    private final Map<String, Lane> lanes = new TreeMap<>();
+    private final Map<String, Map<String, Lane>> lanes = new HashMap<>();
     private final Map<String, Long> delaysNs = new TreeMap<>();
 
     PayloadNetwork(final World world) {
@@ -100,7 +101,8 @@ final class PayloadNetwork {
     }
 
     private Lane lane(final String from, final String to) {
-        return lanes.computeIfAbsent(from + ">" + to, key -> new Lane(world.random("lane " + key)));
+        return lanes.computeIfAbsent(from, key -> new HashMap<>())
+                .computeIfAbsent(to, key -> new Lane(world.random("lane " + from + ">" + to)));
     }
 
     private long latencyNs(final Lane lane) {

@@ -267,7 +267,8 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
     }
 
     private static Supplier<String> endText(final CallOutcome outcome, final SimulatedCall call) {
-        final String text = call + " ended " + outcome.end() + " " + outcome.reason();
-        return () -> text;
+        final ClientEnd end = outcome.end();
+        final Object reason = outcome.reason();
+        return () -> call + " ended " + end + " " + reason;
     }
 }

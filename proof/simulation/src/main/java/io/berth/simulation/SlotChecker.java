@@ -26,6 +26,8 @@ final class SlotChecker {
                     "BOOKING_ENDED",
                     "BOOKING_TIMED_OUT");
 
+    private record Place(long sandboxId, int slot) {}
+
     private final KnownLimits limits;
     private final KnownFleet fleet;
     private final WorkerEventChecker workerEvents;
@@ -129,10 +131,10 @@ final class SlotChecker {
     }
 
     private static void checkOneHolderASlot(final Map<Long, HeldSlot> now) {
-        final Map<String, Long> holders = new HashMap<>();
+        final Map<Place, Long> holders = new HashMap<>();
         for (final HeldSlot slot : now.values()) {
             final Long other =
-                    holders.put(slot.sandboxId() + "/" + slot.sandboxSlot(), slot.token());
+                    holders.put(new Place(slot.sandboxId(), slot.sandboxSlot()), slot.token());
             if (other != null) {
                 throw new CheckFailure("two holders of one slot: " + slot + " and token " + other);
             }

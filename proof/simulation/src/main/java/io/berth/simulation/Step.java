@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -19,7 +20,13 @@ record Step(List<Call> entry, List<Call> outputs, StateView before, StateView af
 
     /** The outputs of this name, in order. */
     List<Call> said(final String name) {
-        return outputs.stream().filter(output -> output.name().equals(name)).toList();
+        final List<Call> named = new ArrayList<>();
+        for (final Call output : outputs) {
+            if (output.name().equals(name)) {
+                named.add(output);
+            }
+        }
+        return named;
     }
 
     /** What the operator was told of this command; null if nothing was. */

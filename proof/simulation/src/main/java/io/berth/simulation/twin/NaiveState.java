@@ -68,7 +68,11 @@ abstract class NaiveState {
     // ---- limits
 
     long inFlight(final Function function) {
-        return function.boxes.stream().filter(b -> b.held).count();
+        long held = 0;
+        for (final Box box : function.boxes) {
+            held += box.held ? 1 : 0;
+        }
+        return held;
     }
 
     long inFlight(final Tenant tenant) {
@@ -199,10 +203,16 @@ abstract class NaiveState {
 
     /** Of what is to be kept started, how many there are. */
     long allocated(final Function function) {
-        return function.boxes.stream()
-                .filter(b -> b.isOfUse() && !b.isStale())
-                .filter(b -> !b.worker.isDraining() && !b.worker.isDead())
-                .count();
+        long count = 0;
+        for (final Box box : function.boxes) {
+            if (box.isOfUse()
+                    && !box.isStale()
+                    && !box.worker.isDraining()
+                    && !box.worker.isDead()) {
+                count++;
+            }
+        }
+        return count;
     }
 
     boolean isSuspect(final Worker worker) {

@@ -113,7 +113,8 @@ final class RecallFollower {
         check(command.number("turnNs") >= SHORTEST_TURN_NS, "too short a turn", command);
         final List<Invocation> served = new ArrayList<>();
         for (final Invocation one : waited) {
-            if (mayGiveWay(booking, one)) {
+            // Whether it is for none, one or several is all that counts.
+            if (served.size() < 2 && mayGiveWay(booking, one)) {
                 served.add(one);
             }
         }
@@ -141,11 +142,18 @@ final class RecallFollower {
 
     /** Bookings of the same client and function that nobody recalls, and are not new. */
     private long leastShare(final Invocation waiting) {
-        return cell.open.values().stream()
-                .filter(one -> one.placed && isSameClient(one, waiting))
-                .filter(one -> one.isBooking() && !one.isRecalled && !one.isToEnd())
-                .filter(one -> !waited.contains(one))
-                .count();
+        long share = 0;
+        for (final Invocation one : cell.open.values()) {
+            if (one.placed
+                    && isSameClient(one, waiting)
+                    && one.isBooking()
+                    && !one.isRecalled
+                    && !one.isToEnd()
+                    && !waited.contains(one)) {
+                share++;
+            }
+        }
+        return share;
     }
 
     /** Also those that wait, of which each may be about to get one. */

@@ -500,18 +500,16 @@ final class Reconciler {
     // ---- the state
 
     private void compareState(final StateView state) {
-        check(
-                state.clusterTimeNs() == cell.nowNs,
-                "cluster time is not " + cell.nowNs,
-                state.clusterTimeNs());
+        if (state.clusterTimeNs() != cell.nowNs) {
+            throw new CheckFailure(
+                    "cluster time is not " + cell.nowNs + ": " + state.clusterTimeNs());
+        }
         for (final LiveWorker one : state.workers().values()) {
             final Worker worker = cell.workers.get(one.workerId());
-            check(
-                    worker != null && worker.state() == one.state(),
-                    worker == null
-                            ? "a worker that is not there"
-                            : "the worker is " + worker.state(),
-                    one);
+            check(worker != null, "a worker that is not there", one);
+            if (worker.state() != one.state()) {
+                throw new CheckFailure("the worker is " + worker.state() + ": " + one);
+            }
         }
         check(
                 state.workers().size() == cell.workers.size(),
@@ -519,10 +517,10 @@ final class Reconciler {
                 cell.workers.keySet());
         for (final LiveSandbox one : state.sandboxes().values()) {
             final Box box = cell.boxes.get(one.sandboxId());
-            check(
-                    box != null && box.is(one.state()) && box.version == one.functionVersion(),
-                    box == null ? "a sandbox that is not there" : "the sandbox is " + box.state,
-                    one);
+            check(box != null, "a sandbox that is not there", one);
+            if (!box.is(one.state()) || box.version != one.functionVersion()) {
+                throw new CheckFailure("the sandbox is " + box.state + ": " + one);
+            }
         }
         check(
                 state.sandboxes().size() == cell.boxes.size(),
@@ -543,10 +541,9 @@ final class Reconciler {
         int held = 0;
         for (final Box box : cell.boxes.values()) {
             final HeldSlot slot = box.held ? state.held().get(box.token) : null;
-            check(
-                    !box.held || slot != null && slot.sandboxId() == box.id,
-                    "the slot is not held",
-                    box.id + " token " + box.token);
+            if (box.held && (slot == null || slot.sandboxId() != box.id)) {
+                throw new CheckFailure("the slot is not held: " + box.id + " token " + box.token);
+            }
             held += box.held ? 1 : 0;
         }
         check(state.held().size() == held, "slots are held that should be free", state.held());
