@@ -233,6 +233,7 @@ final class Checker implements EntryObserver {
     // ---- workers
 
     void onBegin(final SimulatedWorker worker, final SandboxRun run) {
+        world.coverage.onBegin(run);
         check(() -> checkBegin(worker, run));
     }
 

@@ -13,19 +13,21 @@ import java.util.function.Supplier;
  * thread.
  */
 public final class SeedSweep {
-    /** What is run. @param restores whether older snapshots are restored now and then. */
-    public record Plan(long firstSeed, long seeds, int entries, boolean restores) {
-        /** Without restores. */
-        public Plan(final long firstSeed, final long seeds, final int entries) {
-            this(firstSeed, seeds, entries, false);
-        }
-
+    /**
+     * What is run.
+     *
+     * @param restores whether older snapshots are restored now and then.
+     * @param bookings whether clients book in every seed, and not only in half of them.
+     */
+    public record Plan(
+            long firstSeed, long seeds, int entries, boolean restores, boolean bookings) {
         SimulationSettings settings(final long number) {
             final SimulationSettings settings =
                     SimulationSettings.withSeed(firstSeed + number)
                             .withEntries(entries)
                             .withTraceLines(0);
-            return restores ? settings.withRestores() : settings;
+            return (restores ? settings.withRestores() : settings)
+                    .withBookings(bookings || settings.bookings());
         }
     }
 

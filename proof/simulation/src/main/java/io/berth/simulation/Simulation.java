@@ -229,7 +229,9 @@ public final class Simulation {
                 calls.count(ClientEnd.UNKNOWN),
                 world.heart.loadsAmidWork(),
                 world.heart.loadsAmidReports(),
-                world.counts.toMap());
+                world.counts.toMap(),
+                world.coverage.bookings(),
+                world.coverage.commands());
     }
 
     /** With this much time for acts the run goes the same way up to now. */

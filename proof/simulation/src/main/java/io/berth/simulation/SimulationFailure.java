@@ -24,7 +24,7 @@ public final class SimulationFailure extends RuntimeException {
             final List<Act> acts,
             final List<String> tail,
             final Throwable cause) {
-        super(message(settings.seed(), entries, tail, cause), cause);
+        super(message(settings, entries, tail, cause), cause);
         this.settings = settings;
         this.entries = entries;
         this.activeNs = activeNs;
@@ -97,17 +97,21 @@ public final class SimulationFailure extends RuntimeException {
     }
 
     private static String message(
-            final long seed, final long entries, final List<String> tail, final Throwable cause) {
+            final SimulationSettings settings,
+            final long entries,
+            final List<String> tail,
+            final Throwable cause) {
         return "seed "
-                + seed
+                + settings.seed()
                 + " fails at entry "
                 + entries
                 + ": "
                 + reasonOf(cause)
                 + "\nrun it again with -Dberth.seed="
-                + seed
-                + ", or with: berth simulate-faults --seeds 1 --seed "
-                + seed
+                + settings.seed()
+                + (settings.bookings() ? " -Dberth.bookings=true" : "")
+                + ", or with: "
+                + settings.commandLine()
                 + "\nwhat happened last:\n  "
                 + String.join("\n  ", tail);
     }

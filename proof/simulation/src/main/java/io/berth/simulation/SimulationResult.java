@@ -16,6 +16,7 @@ import java.util.Map;
  * @param loadsAmidWork loads of a snapshot that was taken while a sweep was half done.
  * @param loadsAmidReports loads of a snapshot that was taken between the chunks of a report.
  * @param faults how often each kind happened.
+ * @param commands how often each command of operators is in the log.
  */
 public record SimulationResult(
         long seed,
@@ -32,4 +33,6 @@ public record SimulationResult(
         long unknown,
         long loadsAmidWork,
         long loadsAmidReports,
-        Map<FaultKind, Long> faults) {}
+        Map<FaultKind, Long> faults,
+        BookingCounts bookings,
+        Map<String, Long> commands) {}

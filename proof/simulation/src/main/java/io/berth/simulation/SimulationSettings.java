@@ -126,6 +126,16 @@ public record SimulationSettings(
         return copy().with(copy -> copy.acts = selected);
     }
 
+    /** The command line that runs this seed as a whole. */
+    public String commandLine() {
+        return "berth simulate-faults --seeds 1 --seed "
+                + seed
+                + " --entries "
+                + entries
+                + (bookings ? " --bookings" : "")
+                + (restores ? " --restores" : "");
+    }
+
     private Copy copy() {
         final Copy copy = new Copy();
         copy.seed = seed;

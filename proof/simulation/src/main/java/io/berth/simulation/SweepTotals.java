@@ -2,6 +2,7 @@ package io.berth.simulation;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What many seeds came to; only clean ones are counted, but for {@link #failed}.
@@ -17,6 +18,7 @@ import java.util.Map;
  * @param terms leadership terms.
  * @param simulatedNs simulated time.
  * @param faults how often each kind happened.
+ * @param commands how often each command of operators is in the log.
  */
 public record SweepTotals(
         long clean,
@@ -32,9 +34,27 @@ public record SweepTotals(
         long loadsAmidReports,
         long terms,
         long simulatedNs,
-        Map<FaultKind, Long> faults) {
+        Map<FaultKind, Long> faults,
+        BookingCounts bookings,
+        Map<String, Long> commands) {
     static final SweepTotals NONE =
-            new SweepTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, new EnumMap<>(FaultKind.class));
+            new SweepTotals(
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    new EnumMap<>(FaultKind.class),
+                    BookingCounts.NONE,
+                    Map.of());
 
     /** Seeds that were run. */
     public long seeds() {
@@ -46,6 +66,8 @@ public record SweepTotals(
         for (final FaultKind kind : FaultKind.values()) {
             sum.put(kind, faults.getOrDefault(kind, 0L) + one.faults().getOrDefault(kind, 0L));
         }
+        final Map<String, Long> allCommands = new TreeMap<>(commands);
+        one.commands().forEach((name, count) -> allCommands.merge(name, count, Long::sum));
         return new SweepTotals(
                 clean + 1,
                 failed,
@@ -60,7 +82,9 @@ public record SweepTotals(
                 loadsAmidReports + one.loadsAmidReports(),
                 terms + one.terms() + 1,
                 simulatedNs + one.durationNs(),
-                sum);
+                sum,
+                bookings.plus(one.bookings()),
+                allCommands);
     }
 
     SweepTotals plusFailure() {
@@ -78,6 +102,8 @@ public record SweepTotals(
                 loadsAmidReports,
                 terms,
                 simulatedNs,
-                faults);
+                faults,
+                bookings,
+                commands);
     }
 }

@@ -10,6 +10,7 @@ final class World {
     final SimulationSettings settings;
     final Tampering tampering;
     final FaultCounts counts = new FaultCounts();
+    final Coverage coverage = new Coverage();
     final VirtualTime time = new VirtualTime();
     final RecentLines trace;
     final ReplicatedHeart heart;
@@ -50,6 +51,7 @@ final class World {
         history = new SimulatedHistory(time);
         checker = new Checker(this);
         heart.observe(checker);
+        heart.observe(coverage);
         operator = new SimulatedOperator(this);
         for (int i = 0; i < settings.clients(); i++) {
             clients.add(new SimulatedClient(this, "client-" + i));

@@ -22,8 +22,9 @@ class SimulationTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldKeepEveryPromiseWhateverFails(final long seed) {
-        final SimulationResult result =
-                new Simulation(SimulationSettings.withSeed(seed).withEntries(ENTRIES)).run();
+        final SimulationSettings settings = SimulationSettings.withSeed(seed).withEntries(ENTRIES);
+        final boolean books = settings.bookings() || Boolean.getBoolean("berth.bookings");
+        final SimulationResult result = new Simulation(settings.withBookings(books)).run();
 
         assertTrue(result.entries() >= ENTRIES, result.toString());
         assertTrue(result.calls() > 0 && result.loads() > 0, result.toString());

@@ -75,6 +75,11 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
     private boolean restores;
 
     @Option(
+            names = "--bookings",
+            description = "Clients book in every seed (default: in half of the seeds).")
+    private boolean bookings;
+
+    @Option(
             names = "--threads",
             paramLabel = "T",
             defaultValue = "1",
@@ -138,7 +143,7 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
         final ProgressLine progress = output.progress();
         final SeedSweep sweep =
                 new SeedSweep(
-                        new SeedSweep.Plan(seed, seeds, entries, restores),
+                        new SeedSweep.Plan(seed, seeds, entries, restores, bookings),
                         tampering,
                         failure -> onFailure(failure, progress));
         final CountDownLatch done = new CountDownLatch(1);
@@ -229,11 +234,7 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
                         "history of %s acts and %s entries: %s",
                         shortest.size(), shortest.entries(), shortest.reason()));
         progress.event("run it again: berth simulate-faults --replay " + file);
-        progress.event(
-                "or the whole seed: berth simulate-faults --seeds 1 --seed "
-                        + failure.seed()
-                        + " --entries "
-                        + failure.settings().entries());
+        progress.event("or the whole seed: " + failure.settings().commandLine());
     }
 
     // ---- one history

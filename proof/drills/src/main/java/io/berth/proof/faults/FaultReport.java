@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** What a sweep over many seeds came to, for people and as JSON. */
 public final class FaultReport {
@@ -62,6 +63,14 @@ public final class FaultReport {
                 totals.begun());
         line(
                 out,
+                "bookings",
+                "%,d granted, %,d runs under them; %,d recalls, %,d withdrawn",
+                totals.bookings().granted(),
+                totals.bookings().runs(),
+                totals.bookings().recalls(),
+                totals.bookings().withdrawn());
+        line(
+                out,
                 "simulated",
                 "%,d hours in %,d leadership terms",
                 totals.simulatedNs() / (long) NS_PER_SECOND / SECONDS_PER_HOUR,
@@ -78,6 +87,25 @@ public final class FaultReport {
             final long count = totals.faults().getOrDefault(kind, 0L);
             out.println(text("  %,11d %s", count, kind.text()));
         }
+        out.println("commands of operators");
+        totals.commands().forEach((name, count) -> out.println(text("  %,11d %s", count, name)));
+        final List<String> never = never();
+        line(
+                out,
+                "left out",
+                "%s",
+                never.isEmpty() ? "no fault, no command" : String.join(", ", never));
+    }
+
+    /** Faults and commands that no seed had. */
+    private List<String> never() {
+        return Stream.concat(
+                        Stream.of(FaultKind.values())
+                                .filter(kind -> totals.faults().getOrDefault(kind, 0L) == 0)
+                                .map(FaultKind::name),
+                        totals.commands().keySet().stream()
+                                .filter(name -> totals.commands().get(name) == 0))
+                .toList();
     }
 
     private static void line(
@@ -116,6 +144,9 @@ public final class FaultReport {
             faults.put(kind.name(), totals.faults().getOrDefault(kind, 0L));
         }
         map.put("faults", faults);
+        map.put("bookings", Drafts.values(totals.bookings()));
+        map.put("commands", totals.commands());
+        map.put("leftOut", never());
         map.put("failures", failures.stream().map(Drafts::values).toList());
         return map;
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.Output;
+import io.berth.proof.faults.FailureFile;
 import io.berth.simulation.Call;
 import io.berth.simulation.Tampering;
 import java.io.ByteArrayOutputStream;
@@ -73,6 +74,35 @@ class SimulateFaultsCommandTest {
         assertEquals(1, runPlanted("--replay", history + ""));
         assertTrue(text().contains("fails at entry " + failure.get("entry").asLong()), text());
         assertTrue(text().contains(failure.get("reason").asText()), text());
+        assertEquals("the history fails as it did", reason());
+    }
+
+    @Test
+    void shouldBookInEverySeedAndSayWhatWasLeftOut() throws IOException {
+        final Path json = directory.resolve("sweep.json");
+
+        assertEquals(
+                0,
+                run("--seeds", "2", "--entries", "1000", "--bookings", "--json", json + ""),
+                err());
+
+        final JsonNode report = new ObjectMapper().readTree(json.toFile());
+        for (final String count : List.of("granted", "runs", "recalls")) {
+            assertTrue(report.get("bookings").get(count).asLong() > 0, text());
+        }
+        assertTrue(report.get("commands").get("createFunction").asLong() > 0, text());
+        assertTrue(report.get("leftOut").toString().contains("raiseCellEpoch"), text());
+        assertTrue(text().contains("runs under them") && text().contains("CELL_RESTORES"), text());
+    }
+
+    @Test
+    void shouldFailAgainWithTheOptionsOfTheSweep() {
+        final String history = directory.resolve("history.json").toString();
+        runPlanted("--seeds", "1", "--bookings", "--restores", "--history", history, "--no-shrink");
+
+        assertTrue(text().contains("--seed 1 --entries 3000 --bookings --restores"), text());
+        assertTrue(FailureFile.read(Path.of(history)).settings().bookings());
+        assertEquals(1, runPlanted("--replay", history));
         assertEquals("the history fails as it did", reason());
     }
 

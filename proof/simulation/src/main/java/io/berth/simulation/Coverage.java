@@ -1,0 +1,63 @@
+package io.berth.simulation;
+
+import io.berth.placement.OperatorRequests;
+import io.berth.wire.BookingMark;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Counts bookings and commands of operators, so that a summary shows what was put to the test. */
+final class Coverage implements EntryObserver {
+    private record Command(long workerId, long number) {}
+
+    private final Map<String, Long> commands = new HashMap<>();
+    private final Set<Long> granted = new HashSet<>();
+    private final Set<Command> recalls = new HashSet<>();
+    private final Set<Command> withdrawn = new HashSet<>();
+    private long runs;
+
+    Coverage() {
+        // All that the state machine knows: one that is never simulated shows as 0.
+        for (final Class<?> request : OperatorRequests.class.getClasses()) {
+            final String name = request.getSimpleName();
+            commands.put(Character.toLowerCase(name.charAt(0)) + name.substring(1), 0L);
+        }
+    }
+
+    @Override
+    public void onEntry(final List<Call> entry, final List<Call> outputs, final StateView view) {
+        commands.computeIfPresent(entry.get(0).name(), (name, count) -> count + 1);
+        for (final Call output : outputs) {
+            switch (output.name()) {
+                case "placed" -> {
+                    if (BookingMark.isBooking(output.number("payloadLength"))) {
+                        granted.add(output.number("token"));
+                    }
+                }
+                case "recallBooking" -> recalls.add(commandOf(output));
+                case "keepBooking" -> withdrawn.add(commandOf(output));
+                default -> {}
+            }
+        }
+    }
+
+    private static Command commandOf(final Call output) {
+        return new Command(output.number("workerId"), output.number("commandNumber"));
+    }
+
+    void onBegin(final SandboxRun run) {
+        runs += run.number > 0 ? 1 : 0;
+    }
+
+    BookingCounts bookings() {
+        return new BookingCounts(granted.size(), runs, recalls.size(), withdrawn.size());
+    }
+
+    /** How often each command is in the log, in the order of their names. */
+    Map<String, Long> commands() {
+        return new TreeMap<>(commands);
+    }
+}
