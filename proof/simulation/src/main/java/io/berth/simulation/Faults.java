@@ -133,9 +133,22 @@ final class Faults {
         if (worker.isRunning()) {
             world.counts.add(FaultKind.WORKER_CRASHES);
             worker.crash();
-            time.after(
-                    random.between(10 * MS, random.perMille(300) ? 50 * SECOND : 3 * SECOND),
-                    worker::startAgain);
+            final long downNs =
+                    random.between(10 * MS, random.perMille(300) ? 50 * SECOND : 3 * SECOND);
+            time.after(downNs, worker::startAgain);
+            if (world.settings.bookings() && downNs > SECOND && random.perMille(500)) {
+                time.after(
+                        random.between(0, downNs - SECOND),
+                        () -> forgetIfGone(worker.registeredName()));
+            }
+        }
+    }
+
+    /** An operator has to make sure that nothing runs under that name. */
+    private void forgetIfGone(final String name) {
+        if (world.workers.stream()
+                .noneMatch(one -> one.isRunning() && one.registeredName().equals(name))) {
+            world.operator.forget(name);
         }
     }
 

@@ -23,7 +23,7 @@ final class KnownFleet {
 
     private final Set<Integer> evacuated = new HashSet<>();
 
-    /** Incarnations that a newer one has followed, or that said goodbye. */
+    /** Incarnations that a newer one has followed, that said goodbye or were forgotten. */
     private final Set<Long> over = new HashSet<>();
 
     /** For how many entries more the last report of an incarnation may be judged. */
@@ -42,6 +42,15 @@ final class KnownFleet {
             case "drainWorker", "undrainWorker" -> {
                 if (step.isDone()) {
                     onWorkerCommand(command, step);
+                }
+            }
+            case "forgetWorker" -> {
+                if (step.isDone()) {
+                    over.add(
+                            step.before()
+                                    .workers()
+                                    .get(step.adminResult().number("id"))
+                                    .incarnation());
                 }
             }
             case "evacuateZone", "restoreZone" -> {
@@ -122,7 +131,7 @@ final class KnownFleet {
         }
     }
 
-    /** True if a newer incarnation has followed this one, or it said goodbye. */
+    /** True if a newer incarnation has followed this one, or it said goodbye or was forgotten. */
     boolean isOver(final long incarnation) {
         return over.contains(incarnation);
     }

@@ -6,11 +6,13 @@ import static io.berth.simulation.VirtualTime.SECOND;
 import io.berth.placement.OperatorRequests.CancelInvocation;
 import io.berth.placement.OperatorRequests.CreateFunction;
 import io.berth.placement.OperatorRequests.DeleteFunction;
+import io.berth.placement.OperatorRequests.DescribeCellEpoch;
 import io.berth.placement.OperatorRequests.DescribeFunction;
 import io.berth.placement.OperatorRequests.DescribeInvocation;
 import io.berth.placement.OperatorRequests.DescribePolicy;
 import io.berth.placement.OperatorRequests.DrainWorker;
 import io.berth.placement.OperatorRequests.EvacuateZone;
+import io.berth.placement.OperatorRequests.ForgetWorker;
 import io.berth.placement.OperatorRequests.InitialiseCell;
 import io.berth.placement.OperatorRequests.ListFunctions;
 import io.berth.placement.OperatorRequests.ListInvocations;
@@ -69,6 +71,11 @@ final class SimulatedOperator extends SimulatedProcess {
                                             settleNs,
                                             false)));
         }
+    }
+
+    /** Says that the machine of a worker is gone. */
+    void forget(final String worker) {
+        send(log -> log.receive(0, new ForgetWorker(session().id, ++correlationId, worker)));
     }
 
     /** One random act. */
@@ -198,6 +205,8 @@ final class SimulatedOperator extends SimulatedProcess {
             send(log -> log.undecodable(0, session, random.below(200)));
         } else if (act < 95) {
             send(log -> log.timerFired(0, random.between(0, 1_000)));
+        } else if (act < 97 && world.settings.bookings()) {
+            send(log -> log.receive(0, new DescribeCellEpoch(session, id)));
         } else {
             send(log -> log.receive(0, new QueryStatus(session, id)));
         }

@@ -91,6 +91,7 @@ final class EntryReader {
                         yield "NONE";
                     }
                     case "drainWorker", "undrainWorker" -> drain(command);
+                    case "forgetWorker" -> forget(command);
                     case "evacuateZone" -> {
                         cell.evacuate((int) command.number("zone"), command.number("deadlineNs"));
                         yield "NONE";
@@ -150,6 +151,18 @@ final class EntryReader {
             tenant.maxQueued = (int) command.number("maxQueued");
         }
         return verdict;
+    }
+
+    private String forget(final Call command) {
+        final Worker worker = cell.workerNamed(command.argument("worker"));
+        if (worker == null) {
+            return "UNKNOWN_WORKER";
+        }
+        if (worker.isConnected()) {
+            return "WORKER_ID_IN_USE";
+        }
+        cell.end(worker);
+        return "NONE";
     }
 
     private String drain(final Call command) {

@@ -15,7 +15,6 @@ public final class Twin {
     private static final Set<String> UNKNOWN =
             Set.of(
                     "raiseCellEpoch",
-                    "forgetWorker",
                     "startProblem",
                     "entrySkipped",
                     "newTermSkipped",
