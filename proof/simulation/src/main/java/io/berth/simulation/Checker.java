@@ -27,6 +27,7 @@ final class Checker implements EntryObserver {
     private final DescriptionChecker descriptions;
     private final TimeChecker time;
     private final BookingChecker bookings;
+    private final RefusalChecker refusals;
     private final CommandChecker commands = new CommandChecker();
     private final Twin twin = new Twin();
     private final Map<Long, Long> startCommands = new HashMap<>();
@@ -47,6 +48,7 @@ final class Checker implements EntryObserver {
         fairness = new FairnessChecker(limits);
         descriptions = new DescriptionChecker(limits, fleet);
         time = new TimeChecker(limits);
+        refusals = new RefusalChecker(cell.workerEvents);
         bookings = new BookingChecker(limits, cell.workerEvents);
     }
 
@@ -252,11 +254,16 @@ final class Checker implements EntryObserver {
                             + " though its payload is not whole or its placement is forged");
         }
         cell.workerEvents.onBegin(worker, run);
+        refusals.onBegin(worker, run);
         cell.calls.onBegin(run);
     }
 
     void onSaid(final SimulatedWorker worker, final DirectBuffer message) {
         check(() -> cell.onSaid(worker, message));
+    }
+
+    void onAnswered(final SimulatedWorker worker, final DirectBuffer message) {
+        check(() -> refusals.onAnswer(worker, message));
     }
 
     void onWorkerTurn(final SimulatedWorker worker) {

@@ -42,6 +42,11 @@ class RunScript {
         return timeoutNs + random.between(0, 4 * SECOND);
     }
 
+    /** Most are short, so that a booking has many. */
+    long bookedRunNs(final SimulationRandom random, final long timeoutNs) {
+        return random.perMille(700) ? random.between(0, 5 * MS) : runNs(random, timeoutNs);
+    }
+
     boolean fails(final SimulationRandom random) {
         return random.perMille(100);
     }

@@ -33,6 +33,7 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
     private int againPerMille;
 
     private boolean callsAgain = true;
+    private boolean isPlain;
     private ClientProtocol protocol;
     private History history;
     private boolean closed;
@@ -68,7 +69,7 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
                         name(),
                         function,
                         safeToRepeat,
-                        (int) act.between(MIN_PAYLOAD, 64),
+                        isPlain ? MIN_PAYLOAD : (int) act.between(MIN_PAYLOAD, 64),
                         time.nowNs() + deadlineNs);
         world.checker.onCall(call);
         request.reset()
@@ -80,6 +81,9 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
                 .safeToRepeat(safeToRepeat)
                 .priority(act.below(3))
                 .zone(act.perMille(700) ? InvokeRequest.ANY_ZONE : act.below(3));
+        if (isPlain) {
+            request.priority(1).zone(InvokeRequest.ANY_ZONE);
+        }
         trace.add(name(), () -> call + ", to end within " + deadlineNs / MS + "ms");
         open.put(call.number, call);
         SimulatedHistory.asked(history, call, deadlineNs);
@@ -136,6 +140,15 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
         }
     }
 
+    /**
+     * For a directed history, before the start: room for many calls, all alike, and none of its own
+     * accord.
+     */
+    void makePlain() {
+        isPlain = true;
+        callsAgain = false;
+    }
+
     /** From now on callers call no more after an end. */
     void stopCallingAgain() {
         callsAgain = false;
@@ -165,11 +178,11 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
         history = world.history.begin(SourceKind.CLIENT, name());
         final SimulationRandom entropy = random.fork();
         againPerMille = AGAIN_PER_MILLE[habits.below(AGAIN_PER_MILLE.length)];
-        final int slots = random.perMille(500) ? 4 : 32;
+        final int slots = !isPlain && random.perMille(500) ? 4 : 32;
         protocol =
                 new ClientProtocol(
                         ClientSettings.defaults()
-                                .withSlots(slots, random.perMille(300) ? 0 : 64)
+                                .withSlots(slots, !isPlain && random.perMille(300) ? 0 : 64)
                                 .withBookings(world.settings.bookings()),
                         this,
                         entropy::nextLong);

@@ -116,14 +116,11 @@ final class SimulatedSandboxes extends WorkerSandboxes {
         run.dueNs = worker.localNowNs() + timeoutNs;
         world.checker.onBegin(worker, run);
         endAfter(
-                isShort(run) ? random.between(0, 5 * MS) : world.script.runNs(random, timeoutNs),
+                run.number > 0
+                        ? world.script.bookedRunNs(random, timeoutNs)
+                        : world.script.runNs(random, timeoutNs),
                 sandbox,
                 () -> world.script.fails(random) ? RunEnd.FAILED : RunEnd.COMPLETED);
-    }
-
-    /** So that a booking has many. */
-    private boolean isShort(final SandboxRun run) {
-        return run.number > 0 && random.perMille(700);
     }
 
     @Override

@@ -270,6 +270,7 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
 
     @Override
     public boolean sendToCaller(final long replyTo, final DirectBuffer message, final int length) {
+        world.checker.onAnswered(this, message);
         return world.reply(this, replyTo, Wire.copy(message, length));
     }
 

@@ -9,8 +9,6 @@ import io.berth.placement.ClientRequests.Invoke;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.WorkerRequests.WorkerEvents;
-import io.berth.schemas.protocol.MessageHeaderDecoder;
-import io.berth.schemas.protocol.PlacedDecoder;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.ArrayList;
@@ -56,6 +54,13 @@ final class MutantScenarios {
         histories.put("a payload under a forged placement", () -> badPayload(true));
         histories.put("a payload that is cut short", () -> badPayload(false));
         histories.put("a worker that begins anew amid a run", this::newLife);
+        BookingScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> booked(name)));
+    }
+
+    private void booked(final String name) {
+        final BookingScenarios bookings = new BookingScenarios(tampering);
+        scenario = bookings.scenario();
+        bookings.run(name);
     }
 
     long entries() {
@@ -384,7 +389,7 @@ final class MutantScenarios {
         final long before = scenario.said("placed");
         final SimulatedCall call = scenario.call();
         scenario.until(() -> scenario.said("placed") > before, "the placement");
-        final Placement placement = overheard(scenario.lastPlaced());
+        final Placement placement = scenario.overheard(scenario.lastPlaced());
         final int length = (int) placement.payloadLength - (isForged ? 0 : 1);
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[length]);
         payload.putLong(0, call.number);
@@ -397,21 +402,6 @@ final class MutantScenarios {
         scenario.world().payloads.delayTo(worker.name(), 0);
         scenario.awaitEnd(call);
         scenario.finish();
-    }
-
-    /** What its client is told, certified with the same keys. */
-    private Placement overheard(final Call placed) {
-        final World world = scenario.world();
-        final Wire wire =
-                new Wire(world.random("keys")::nextLong, world.settings.workers(), Tampering.NONE);
-        final byte[] message = wire.encode(placed.number("sessionId"), 1, 1, placed);
-        final PlacedDecoder decoder =
-                new PlacedDecoder()
-                        .wrapAndApplyHeader(
-                                new UnsafeBuffer(message), 0, new MessageHeaderDecoder());
-        final Placement placement = new Placement();
-        placement.set(decoder, placed.argument("workerEndpoint"));
-        return placement;
     }
 
     /** The caller asks the new life about a run of the one before. */

@@ -4,11 +4,15 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.Placement;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.PlacedDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A small world without random faults, in which a test makes one thing go wrong on purpose.
@@ -23,16 +27,24 @@ final class Scenario {
     private final List<Call> outputs = new ArrayList<>();
 
     private Scenario(
-            final int clients, final int workers, final long runNs, final Tampering tampering) {
+            final int clients,
+            final int workers,
+            final boolean bookings,
+            final long runNs,
+            final Tampering tampering) {
         simulation =
                 new Simulation(
                         SimulationSettings.withSeed(Long.getLong("berth.seed", 7))
                                 .withProcesses(clients, workers)
                                 .withMix(Mix.PLAIN)
+                                .withBookings(bookings)
                                 .withoutFaults(),
                         tampering);
         world = simulation.world();
-        world.script = new FixedRuns(runNs);
+        if (bookings) {
+            world.clients.forEach(SimulatedClient::makePlain);
+        }
+        runsTake(runNs);
         world.heart.observe(
                 (entry, said, state) -> {
                     log.add(entry);
@@ -50,7 +62,18 @@ final class Scenario {
     }
 
     static Scenario with(final int workers, final long runNs, final Tampering tampering) {
-        return new Scenario(1, workers, runNs, tampering);
+        return new Scenario(1, workers, false, runNs, tampering);
+    }
+
+    /** Clients that book. */
+    static Scenario booking(
+            final int clients, final int workers, final long runNs, final Tampering tampering) {
+        return new Scenario(clients, workers, true, runNs, tampering);
+    }
+
+    /** Runs that begin from now on last this long. */
+    void runsTake(final long runNs) {
+        world.script = new FixedRuns(runNs);
     }
 
     static FunctionSettings settings(final long reserved) {
@@ -174,6 +197,20 @@ final class Scenario {
                 .orElseThrow();
     }
 
+    /** What its client is told, certified with the same keys. */
+    Placement overheard(final Call placed) {
+        final Wire wire =
+                new Wire(world.random("keys")::nextLong, world.settings.workers(), Tampering.NONE);
+        final byte[] message = wire.encode(placed.number("sessionId"), 1, 1, placed);
+        final PlacedDecoder decoder =
+                new PlacedDecoder()
+                        .wrapAndApplyHeader(
+                                new UnsafeBuffer(message), 0, new MessageHeaderDecoder());
+        final Placement placement = new Placement();
+        placement.set(decoder, placed.argument("workerEndpoint"));
+        return placement;
+    }
+
     /** Outputs that end an invocation in this way. */
     long ended(final String end) {
         return outputs.stream()
@@ -206,6 +243,11 @@ final class Scenario {
 
         @Override
         long runNs(final SimulationRandom random, final long timeoutNs) {
+            return runNs;
+        }
+
+        @Override
+        long bookedRunNs(final SimulationRandom random, final long timeoutNs) {
             return runNs;
         }
 

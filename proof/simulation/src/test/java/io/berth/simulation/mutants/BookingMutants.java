@@ -1,76 +1,87 @@
 package io.berth.simulation.mutants;
 
 import static io.berth.simulation.mutants.History.random;
+import static io.berth.simulation.mutants.History.scenario;
+import static io.berth.simulation.mutants.Mutant.ofClient;
 import static io.berth.simulation.mutants.Mutant.ofHeart;
 import static io.berth.simulation.mutants.Mutant.ofWorker;
 
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Those mutants of Bookings.tla and Shares.tla that seeds find soon, as mistakes of the code. */
+/** Each mutant of Bookings.tla and Shares.tla, under its name there, as a mistake of the code. */
 final class BookingMutants {
     private BookingMutants() {}
 
     private static final List<Mutant> OF_WORKERS =
             List.of(
                     ofWorker(
-                            "begins a run though the booking is over",
+                            "BeginAfterEnd: begins a run though the booking is over",
                             "45",
                             "RunAdmission",
                             "if (slot.booking.state == Booking.State.OVER) { "
                                     + "return RefuseReason.REVOKED; }",
                             "",
-                            "after it said|after its caller was told|begins .* times",
-                            random(13, 1_500)),
+                            "after it said|after it refused|does not hold its slot",
+                            scenario("a late copy of a refused run")),
                     ofWorker(
-                            "begins a run number again",
+                            "RepeatBegins: begins a run number again",
                             "45",
                             "RunAdmission",
                             "if (number > booking.lastRun) {",
                             "if (number >= booking.lastRun) {",
                             "begins twice",
-                            random(10, 1_500)),
+                            scenario("a late copy of a run that has ended")),
                     ofWorker(
-                            "says the last word while a run goes on",
+                            "FreeUnderRun: says the last word while a run goes on",
                             "48",
                             "Bookings",
                             "booking.state = Booking.State.OVER; if (!booking.slot.isRunning()) {",
                             "booking.state = Booking.State.OVER; if (booking.lastRun > 0) {",
                             "says its last word while it runs|still runs token",
-                            random(9, 1_500)),
+                            scenario("a late copy of a refused run")),
                     ofWorker(
-                            "keeps an idle booking for ever",
+                            "IdleStays: keeps an idle booking for ever",
                             "48",
                             "Bookings",
                             "return booking.state != Booking.State.OVER && (nowNs",
                             "return booking.state == Booking.State.OVER && (nowNs",
-                            "waited in vain",
-                            random(12, 1_500)));
+                            "waited in vain for everything",
+                            scenario("a late copy of a run that has ended")));
 
     private static final List<Mutant> OF_ENDS =
             List.of(
                     ofHeart(
-                            "queues a call again though it began under its booking",
+                            "RequeueBegun: queues a call again though it began under its booking",
                             "48",
                             "Bookings",
                             "core.invocations.finishBooking( invocation, isTimedOut ? "
                                     + "InvocationState.TIMED_OUT : end, lastRun);",
                             "core.invocations.returned(invocation);",
                             "begins twice",
-                            random(8, 1_500)));
+                            random(8, 1_500)),
+                    ofHeart(
+                            "UnheardStays: keeps a booking of which its worker never heard",
+                            "48",
+                            "Invocations",
+                            "countPlacement(kind);",
+                            "countPlacement(kind); if (isBooking) { state.deadlines.cancel(DeadlineQueue.INVOCATION, invocation); }",
+                            "its worker never heard",
+                            scenario("a booking whose payload never comes")));
 
     private static final List<Mutant> OF_SHARES =
             List.of(
                     ofHeart(
-                            "leaves a client its only booking",
+                            "NoTurns: leaves a client its only booking",
                             "47",
                             "Recalls",
                             "return share == 0 || open.share(booking)",
                             "return open.share(booking)",
                             "no booking is recalled|has waited for long|an older booking is",
-                            random(94, 1_500).withTwin()),
+                            scenario("a call behind those of the client that holds the slot")
+                                    .withTwin()),
                     ofHeart(
-                            "recalls the newest booking",
+                            "TakeNewest: recalls the newest booking",
                             "47",
                             "Recalls",
                             "looked++; booking = all.next(booking); } "
@@ -80,26 +91,91 @@ final class BookingMutants {
                                     + "(booking != NONE) { if (isOfUse(booking, limit)) { newest = "
                                     + "booking; } booking = all.next(booking); } return newest;",
                             "an older booking is",
-                            random(11, 1_500).withTwin()),
+                            scenario("a long run under the oldest booking").withTwin()),
                     ofHeart(
-                            "leaves recalls in force when the call is served",
+                            "RecallForGood: leaves recalls in force when the call is served",
                             "47",
                             "Recalls",
                             "core.invocations.command(booking, WorkerCommands.KEEP);",
                             "",
                             "it ends already|a recall is not withdrawn",
-                            random(24, 1_500).withTwin()),
+                            scenario("a refusal between a recall and its withdrawal").withTwin()),
                     ofHeart(
-                            "gives the recalled slot to whoever is first",
+                            "FirstCome: gives the recalled slot to whoever is first",
                             "47",
                             "WorkerEventHandler",
                             "serveAgain(sandbox); } serveLater(waiting, sandbox); return true; } "
                                     + "/** Only",
                             "serveAgain(sandbox); } return true; } /** Only",
                             "recalled for another",
-                            random(28, 1_500).withTwin()));
+                            scenario("a call behind those of the client that holds the slot")
+                                    .withTwin()));
+
+    private static final List<Mutant> OF_REFUSALS =
+            List.of(
+                    ofWorker(
+                            "RefuseForNow: leaves a booking open when it refuses a run",
+                            "49",
+                            "RunAdmission",
+                            "bookings.end(booking);",
+                            "",
+                            "after it refused",
+                            scenario("a late copy of a refused run")),
+                    ofWorker(
+                            "Reopen: reopens a booking that has refused a run",
+                            "47, 49",
+                            "Bookings",
+                            "if (slot.booking.state == Booking.State.RECALLED) {",
+                            "if (slot.booking.token == token) {",
+                            "after it refused",
+                            scenario("a refusal between a recall and its withdrawal")),
+                    ofClient(
+                            "RefusalIsProof: takes every refusal of a booked run for a proof",
+                            "49",
+                            "ResponseHandler",
+                            "if (message.reason() == RefuseReason.MALFORMED) {",
+                            "if (slot.booked && message.sequence() > 1) { sendAgain(nowNs, slot, false); return; } if (message.reason() == RefuseReason.MALFORMED) {",
+                            "begins .* times|AT_MOST_ONCE",
+                            scenario("a worker that begins anew amid a booked run")));
+
+    private static final List<Mutant> OF_RECALLS =
+            List.of(
+                    ofHeart(
+                            "RecallOnce: recalls only in the entry that makes a call wait",
+                            "47",
+                            "Recalls",
+                            "if (seekers != inVain && isSearching(waiting)) {",
+                            "if (seekers != inVain && isSearching(waiting) && invocations.get(waiting, InvocationTable.QUEUED_AT_NS) == state.nowNs()) {",
+                            "not served beside",
+                            scenario("a call that waited before the slot was booked")),
+                    ofHeart(
+                            "HeadOnly: recalls only for the first that waits",
+                            "47",
+                            "Recalls",
+                            "if (seekers != inVain && isSearching(waiting)) {",
+                            "if (looked == 0 && isSearching(waiting)) {",
+                            "not served beside",
+                            scenario("a call behind those of the client that holds the slot")),
+                    ofHeart(
+                            "RecallOne: recalls no other booking when a run goes on",
+                            "47",
+                            "Recalls",
+                            "return recalled < MAX_RECALLED;",
+                            "return false;",
+                            "not served beside",
+                            scenario("a long run under the oldest booking")),
+                    ofHeart(
+                            "TakeBack: leaves a client less than the other gets",
+                            "47",
+                            "Recalls",
+                            "+ going > share + 1;",
+                            "+ going > share;",
+                            "do not come to rest",
+                            scenario("two clients that want all of three slots")));
 
     static List<Mutant> all() {
-        return Stream.of(OF_WORKERS, OF_ENDS, OF_SHARES).flatMap(List::stream).toList();
+        return Stream.of(OF_WORKERS, OF_ENDS, OF_SHARES, OF_REFUSALS, OF_RECALLS)
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -116,6 +119,23 @@ class MutantsTest {
         for (final Mutant mutant : Mutants.all()) {
             assertTrue(names.add(mutant.name()), "twice: " + mutant);
             assertFalse(mutant.caughtBy().isBlank(), mutant.toString());
+        }
+    }
+
+    @Test
+    void shouldPlantEachMutantOfTheSpecificationsOfBookings() throws IOException {
+        final Path folder = Path.of(System.getProperty("basedir", "."), "../../docs/spec/mutants");
+        try (Stream<Path> files = Files.list(folder)) {
+            assertEquals(
+                    files.map(file -> file.getFileName().toString().split("[-.]"))
+                            .filter(words -> Set.of("Bookings", "Shares").contains(words[0]))
+                            .map(words -> words[1])
+                            .sorted()
+                            .toList(),
+                    BookingMutants.all().stream()
+                            .map(one -> one.name().split(":")[0])
+                            .sorted()
+                            .toList());
         }
     }
 
