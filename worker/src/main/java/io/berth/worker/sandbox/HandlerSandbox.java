@@ -1,11 +1,13 @@
 package io.berth.worker.sandbox;
 
+import io.berth.transport.AdaptiveSpin;
 import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -18,6 +20,9 @@ final class HandlerSandbox implements Runnable {
     private static final byte[] EXITED =
             "the function called System.exit, which ended its worker"
                     .getBytes(StandardCharsets.UTF_8);
+
+    /** A caller nearby that calls again at once is back within this. */
+    private static final long SPIN_NS = 100_000;
 
     private final long sandboxId;
     private final String functionName;
@@ -33,6 +38,8 @@ final class HandlerSandbox implements Runnable {
     /** Was not taken yet. One at a time: the next comes when the one before has ended. */
     private volatile Invocation next;
 
+    private final AdaptiveSpin spin = new AdaptiveSpin(SPIN_NS);
+    private final BooleanSupplier hasNext = () -> next != null;
     private final FunctionThreads threads;
     private final Thread thread;
 
@@ -225,6 +232,7 @@ final class HandlerSandbox implements Runnable {
 
     /** Waits for an invocation. @return null: the thread was interrupted. */
     private Invocation await() {
+        spin.until(hasNext);
         while (!Thread.interrupted()) {
             final Invocation invocation = next;
             if (invocation != null) {

@@ -46,6 +46,10 @@ final class NoticeQueue {
         this.taker = taker;
     }
 
+    boolean hasAny() {
+        return newest.get() != null;
+    }
+
     void started(final long sandboxId) {
         add(new Notice(), Kind.STARTED, sandboxId, 0, 0, true, null);
     }

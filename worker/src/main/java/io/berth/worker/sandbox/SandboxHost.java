@@ -3,12 +3,14 @@ package io.berth.worker.sandbox;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
+import io.berth.transport.AdaptiveSpin;
 import io.berth.wire.BookingMark;
 import io.berth.wire.SplitMix;
 import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.protocol.SandboxRuntime;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -17,6 +19,9 @@ import org.agrona.concurrent.NanoClock;
 
 /** Runs sandboxes of every kind. Methods are for the worker's thread where they say no other. */
 public final class SandboxHost implements SandboxRuntime {
+    /** A function that does next to nothing has answered within this. */
+    private static final long SPIN_NS = 50_000;
+
     private final SyntheticSandboxes synthetic;
     private final Long2ObjectHashMap<HandlerSandbox> handlers = new Long2ObjectHashMap<>();
     private final NoticeQueue notices;
@@ -24,6 +29,9 @@ public final class SandboxHost implements SandboxRuntime {
     private final Consumer<String> log;
     private final FunctionLogs logs;
     private final LongConsumer gone = handlers::remove;
+    private final AdaptiveSpin spin = new AdaptiveSpin(SPIN_NS);
+    private final BooleanSupplier hasNotice;
+    private boolean hasHandedOver;
 
     /**
      * @param clock the worker's monotonic clock.
@@ -50,6 +58,7 @@ public final class SandboxHost implements SandboxRuntime {
             final FunctionLogs logs) {
         this.logs = logs;
         this.notices = new NoticeQueue(poller);
+        this.hasNotice = notices::hasAny;
         this.synthetic = new SyntheticSandboxes(clock);
         this.codeDirectory = codeDirectory;
         this.log = log;
@@ -79,6 +88,10 @@ public final class SandboxHost implements SandboxRuntime {
 
     /** Tells the listener what sandboxes had to say since. @return how much that was. */
     public int poll(final long nowNs, final SandboxListener listener) {
+        if (hasHandedOver) {
+            hasHandedOver = false;
+            spin.until(hasNotice);
+        }
         return synthetic.poll(nowNs, listener) + notices.drain(nowNs, listener, gone);
     }
 
@@ -165,6 +178,7 @@ public final class SandboxHost implements SandboxRuntime {
             final byte[] payload = new byte[run.bodyLength()];
             run.getBody(payload, 0, payload.length);
             handler.invoke(run.token(), idOf(run), run.timeoutNs(), payload);
+            hasHandedOver = true;
         } else if (synthetic.holds(sandboxId)) {
             synthetic.run(run);
         } else {
