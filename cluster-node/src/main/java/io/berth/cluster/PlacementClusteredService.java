@@ -49,6 +49,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private final EntryEffects effects = new EntryEffects();
     private final SessionPrincipals principals = new SessionPrincipals();
 
+    private volatile boolean hasQueued;
     private Cluster cluster;
     private ServiceCounters counters;
     private ClusterTimers timers;
@@ -319,6 +320,11 @@ public final class PlacementClusteredService implements ClusteredService {
         return 0;
     }
 
+    /** Whether any call waits after the last entry; from any thread. */
+    public boolean hasQueued() {
+        return hasQueued;
+    }
+
     @Override
     public void onRoleChange(final Cluster.Role newRole) {
         if (newRole != Cluster.Role.LEADER) {
@@ -396,6 +402,7 @@ public final class PlacementClusteredService implements ClusteredService {
     }
 
     private void publishProgress() {
+        hasQueued = heart.hasQueued();
         counters.set(ServiceCounters.Kind.ENTRIES, heart.entries());
         counters.set(ServiceCounters.Kind.CELL_INITIALISED, heart.initialised() ? 1 : 0);
         counters.set(ServiceCounters.Kind.OUTBOX_WAITING, outbox.size());

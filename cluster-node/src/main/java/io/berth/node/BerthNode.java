@@ -527,6 +527,9 @@ public final class BerthNode implements AutoCloseable {
 
         ClusteredServiceContainer.Context containerContext() {
             final ClusteredService placement = service.get();
+            if (waits != null && placement instanceof PlacementClusteredService ours) {
+                waits.hasQueued(ours::hasQueued);
+            }
             return version.keepIn(new ClusteredServiceContainer.Context())
                     .aeronDirectoryName(configuration.aeronDir().toString())
                     .aeron(Aeron.connect(serviceAeronContext()))

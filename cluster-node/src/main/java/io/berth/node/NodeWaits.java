@@ -11,6 +11,7 @@ import io.berth.transport.SocketWaiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.transport.WakingIdleStrategy;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -30,6 +31,7 @@ final class NodeWaits implements AutoCloseable {
     private final MemberPace pace;
     private final DueTimers timers = new DueTimers();
     private volatile Counter electionState;
+    private volatile BooleanSupplier hasQueued = () -> true;
 
     // Of the node's thread.
     private Counter role;
@@ -44,6 +46,17 @@ final class NodeWaits implements AutoCloseable {
     NodeWaits(final long heartbeatIntervalNs) {
         pace = new MemberPace(heartbeatIntervalNs);
         node.listener(new Arrivals());
+        // The log alone has its destinations set by hand.
+        node.corkRules(
+                channel ->
+                        channel.isManualControlMode()
+                                ? new LogCorkRule(() -> hasQueued.getAsBoolean())
+                                : new CommitCorkRule());
+    }
+
+    /** Says, to the node's thread, whether any call waits in the cell. */
+    void hasQueued(final BooleanSupplier ofService) {
+        hasQueued = ofService;
     }
 
     /** Of the consensus module. */

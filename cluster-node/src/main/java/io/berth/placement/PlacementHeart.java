@@ -38,6 +38,11 @@ public interface PlacementHeart {
     long provenBack();
 
     /**
+     * @return whether any call waits.
+     */
+    boolean hasQueued();
+
+    /**
      * @return whether nothing is issued: the state was restored and its epoch not yet raised, or a
      *     raise is under way.
      */

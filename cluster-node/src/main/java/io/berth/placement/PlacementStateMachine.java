@@ -71,6 +71,11 @@ public final class PlacementStateMachine implements PlacementCommands, Placement
     }
 
     @Override
+    public boolean hasQueued() {
+        return state.cell.get(CellTable.QUEUED) > 0;
+    }
+
+    @Override
     public int featureLevel() {
         return state.level.inForce();
     }

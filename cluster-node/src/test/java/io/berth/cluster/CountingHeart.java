@@ -61,6 +61,11 @@ public final class CountingHeart implements PlacementHeart {
     }
 
     @Override
+    public boolean hasQueued() {
+        return false;
+    }
+
+    @Override
     public long provenBack() {
         return 0;
     }

@@ -31,6 +31,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private final SocketWaiter waiter;
     private final NanoClock clock;
     private final HeartbeatFilter heartbeats = new HeartbeatFilter();
+    private final Cork cork;
     private DriverConductorProxy conductor;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
@@ -51,6 +52,8 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         super(channel, statusIndicator, context);
         this.waiter = waiter;
         clock = context.senderCachedNanoClock();
+        final CorkRule rule = waiter == null ? null : waiter.corkRule(channel);
+        cork = rule == null ? null : new Cork(rule, context.mtuLength(), super::send);
     }
 
     @Override
@@ -63,6 +66,9 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
 
     @Override
     public void close() {
+        if (cork != null) {
+            cork.close();
+        }
         super.close();
         if (waiter != null) {
             waiter.release();
@@ -72,9 +78,17 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     /** A heartbeat that is left out counts as sent. */
     @Override
     public int send(final ByteBuffer frame) {
-        return heartbeats.isNeedless(frame, clock.nanoTime())
-                ? frame.remaining()
-                : super.send(frame);
+        if (heartbeats.isNeedless(frame, clock.nanoTime())) {
+            return frame.remaining();
+        }
+        if (cork == null) {
+            return super.send(frame);
+        }
+        final int sent = cork.send(frame, clock.nanoTime());
+        if (!cork.isEmpty()) {
+            waiter.watch(cork);
+        }
+        return sent;
     }
 
     @Override

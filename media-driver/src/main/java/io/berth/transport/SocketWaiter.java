@@ -1,5 +1,6 @@
 package io.berth.transport;
 
+import io.aeron.driver.media.UdpChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.CancelledKeyException;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Waits for all sockets of a media driver at once, on the thread that runs the whole driver. The
@@ -37,6 +39,8 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Consumer<SelectionKey> onReady = this::onReady;
     private final List<SelectionKey> muted = new ArrayList<>();
+    private final List<Cork> corked = new ArrayList<>();
+    private Function<UdpChannel, CorkRule> corkRules = channel -> null;
     private ArrivalListener listener;
     private volatile boolean waiting;
     private volatile boolean blind;
@@ -61,6 +65,36 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     /** Before the driver is made. */
     public void listener(final ArrivalListener arrivals) {
         listener = arrivals;
+    }
+
+    /** Before the driver is made. @param rules gives that of a sender; null: nothing waits. */
+    public void corkRules(final Function<UdpChannel, CorkRule> rules) {
+        corkRules = rules;
+    }
+
+    CorkRule corkRule(final UdpChannel channel) {
+        return corkRules.apply(channel);
+    }
+
+    /** It keeps something, which is to leave in time. On the driver's thread. */
+    void watch(final Cork cork) {
+        if (!corked.contains(cork)) {
+            corked.add(cork);
+        }
+    }
+
+    /** Sends what is due. @return how long the thread may wait for the rest, at most this. */
+    private long pollCorks(final long mostNs) {
+        long waitNs = mostNs;
+        for (int i = corked.size() - 1; i >= 0; i--) {
+            final Cork cork = corked.get(i);
+            waitNs = cork.poll(System.nanoTime(), waitNs);
+            if (cork.isEmpty()) {
+                corked.remove(i);
+            }
+        }
+        // No datagram would end a shorter wait.
+        return Math.min(mostNs, Math.max(waitNs, OFTEN_NS));
     }
 
     /** Null: nobody wants to hear. */
@@ -125,11 +159,13 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
 
     @Override
     public void worked() {
+        pollCorks(0);
         fruitlessWaits = 0;
     }
 
     @Override
-    public void await(final long longestNs) {
+    public void await(final long mostNs) {
+        final long longestNs = pollCorks(mostNs);
         if (!muted.isEmpty() && System.nanoTime() - mutedSinceNs >= MUTED_NS) {
             unmute();
         }
