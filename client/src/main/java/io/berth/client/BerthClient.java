@@ -5,8 +5,12 @@ import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.config.JdkAccess;
+import io.berth.transport.AdaptiveSpin;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -34,6 +38,9 @@ public final class BerthClient implements AutoCloseable {
     /** As {@link InvokeClient#function} says where there is no room for another name. */
     private static final int UNKNOWN = -1;
 
+    /** A booked call of a quick function nearby is over within this. */
+    private static final long SPIN_NS = 150_000;
+
     private static final byte[] NOTHING = new byte[0];
     private static final int MAX_PAYLOAD = ClientProtocol.MAX_PAYLOAD_LENGTH;
 
@@ -41,6 +48,7 @@ public final class BerthClient implements AutoCloseable {
             new ManyToOneConcurrentArrayQueue<>(QUEUE_CAPACITY);
     private final AtomicInteger entering = new AtomicInteger();
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final AdaptiveSpin spin = new AdaptiveSpin(SPIN_NS);
     private final InvokeRequest request = new InvokeRequest();
     private final Object2IntHashMap<String> handles = new Object2IntHashMap<>(UNKNOWN);
     private final Consumer<PendingCall> taker = this::take;
@@ -52,7 +60,7 @@ public final class BerthClient implements AutoCloseable {
 
     private BerthClient(final InvokeClientContext context) {
         errorHandler = context.errorHandler();
-        client = InvokeClient.connectOnOneThread(context.clone().listener(new Listener()));
+        client = InvokeClient.connect(context.clone().runsDriver(true).listener(new Listener()));
         thread = new Thread(this::run, "berth-client");
         thread.setDaemon(true);
     }
@@ -284,6 +292,33 @@ public final class BerthClient implements AutoCloseable {
 
         void end(final EndReason reason) {
             complete(InvocationResult.notRun(function, reason));
+        }
+
+        @Override
+        public InvocationResult join() {
+            spin();
+            return super.join();
+        }
+
+        @Override
+        public InvocationResult get() throws InterruptedException, ExecutionException {
+            spin();
+            return super.get();
+        }
+
+        @Override
+        public InvocationResult get(final long timeout, final TimeUnit unit)
+                throws InterruptedException, ExecutionException, TimeoutException {
+            if (unit.toNanos(timeout) > SPIN_NS) {
+                spin();
+            }
+            return super.get(timeout, unit);
+        }
+
+        private void spin() {
+            if (!isDone()) {
+                owner.spin.until(this::isDone);
+            }
         }
 
         @Override

@@ -53,18 +53,21 @@ public final class InvokeClient implements AutoCloseable {
     private final SilenceWatch silence;
     private long nowNs;
     private long callersLongestNs;
-    private boolean hasCalled;
+
+    /** Something lies with the driver that it has not been told of. */
+    private boolean hasOffered;
+
     private long listenerErrors;
     private boolean working;
     private boolean closeAsked;
     private boolean closed;
 
-    private InvokeClient(final InvokeClientContext context, final boolean runsDriver) {
+    private InvokeClient(final InvokeClientContext context) {
         ctx = context.clone().conclude();
         nowNs = clock.nanoTime();
         silence = new SilenceWatch(silenceLimitNs());
         protocol = new ClientProtocol(ctx.settings(), new Output(), ctx.entropy());
-        driver = driver(runsDriver);
+        driver = driver();
         idle = driver.newPeersStrategy(this::longestWaitNs);
         aeron = driver.aeron();
         try {
@@ -97,22 +100,14 @@ public final class InvokeClient implements AutoCloseable {
      */
     public static InvokeClient connect(final InvokeClientContext context) {
         JdkAccess.require();
-        return new InvokeClient(context, false);
+        return new InvokeClient(context);
     }
 
-    /**
-     * For a thread that does nothing else and is never interrupted: it runs the media driver, too,
-     * unless another one is to be used.
-     */
-    static InvokeClient connectOnOneThread(final InvokeClientContext context) {
-        return new InvokeClient(context, true);
-    }
-
-    private ClientDriver driver(final boolean runsDriver) {
+    private ClientDriver driver() {
         if (ctx.aeron() != null) {
             return ClientDriver.sharing(ctx.aeron());
         }
-        return runsDriver && ctx.aeronDirectoryName() == null
+        return ctx.runsDriver() && ctx.aeronDirectoryName() == null
                 ? ClientDriver.launchOnOneThread(ctx.ingressEndpoints(), ctx.errorHandler())
                 : ClientDriver.launch(
                         ctx.aeronDirectoryName(),
@@ -128,7 +123,6 @@ public final class InvokeClient implements AutoCloseable {
     public int function(final String tenant, final String name) {
         checkName("tenant", tenant);
         checkName("function name", name);
-        hasCalled = true;
         return protocol.function(tenant, name);
     }
 
@@ -141,14 +135,12 @@ public final class InvokeClient implements AutoCloseable {
      */
     public long invoke(final InvokeRequest request, final PayloadSource payload) {
         request.payloadLength(payload.payloadLength());
-        hasCalled = true;
         nowNs = clock.nanoTime();
         return protocol.invoke(nowNs, request, payload);
     }
 
     /** Cancels a call; see {@link ClientProtocol#cancel}. */
     public void cancel(final long callId) {
-        hasCalled = true;
         nowNs = clock.nanoTime();
         protocol.cancel(nowNs, callId);
     }
@@ -163,9 +155,9 @@ public final class InvokeClient implements AutoCloseable {
         working = true;
         try {
             final int work = work();
-            if (work > 0 || hasCalled || isPressed()) {
-                hasCalled = false;
-                driver.wakeDriver();
+            if (hasOffered || !driver.isRunByPeer() && (work > 0 || isPressed())) {
+                hasOffered = false;
+                return work + driver.wakeDriver();
             }
             return work;
         } finally {
@@ -257,6 +249,7 @@ public final class InvokeClient implements AutoCloseable {
     }
 
     private int receiveOnce() {
+        hasOffered &= !driver.isRunByPeer();
         final int driversWork = driver.runDriver();
         nowNs = clock.nanoTime();
         final int work = driversWork + link.poll(nowNs);
@@ -443,6 +436,7 @@ public final class InvokeClient implements AutoCloseable {
         @Override
         public boolean sendToBalancer(
                 final DirectBuffer message, final int length, final boolean isQuestion) {
+            hasOffered = true;
             final boolean sent = link.offer(message, 0, length);
             if (sent && isQuestion) {
                 silence.asked(nowNs);
@@ -459,6 +453,7 @@ public final class InvokeClient implements AutoCloseable {
                 listenerErrors++;
                 ctx.errorHandler().onError(ex);
             }
+            hasOffered = true;
             return runs.run(
                     nowNs,
                     placement,
@@ -469,6 +464,7 @@ public final class InvokeClient implements AutoCloseable {
 
         @Override
         public boolean sendResultAck(final Placement placement) {
+            hasOffered = true;
             return runs.resultAck(nowNs, placement);
         }
 

@@ -28,6 +28,7 @@ public final class InvokeClientContext implements Cloneable {
     private Aeron aeron;
     private ClientSettings settings = ClientSettings.defaults();
     private Boolean bookings;
+    private boolean runsDriver;
     private CallListener listener;
     private LongSupplier entropy;
     private ErrorHandler errorHandler = error -> {};
@@ -133,6 +134,21 @@ public final class InvokeClientContext implements Cloneable {
 
     public Aeron aeron() {
         return aeron;
+    }
+
+    /**
+     * @param runs whether the thread that calls {@link InvokeClient#doWork} runs the client's own
+     *     media driver, too: it then waits on the sockets itself, and no call is handed from thread
+     *     to thread. It must never be interrupted, and a pause of 5 s costs its connections.
+     *     Without effect where another driver is to be used.
+     */
+    public InvokeClientContext runsDriver(final boolean runs) {
+        this.runsDriver = runs;
+        return this;
+    }
+
+    public boolean runsDriver() {
+        return runsDriver;
     }
 
     public InvokeClientContext settings(final ClientSettings clientSettings) {

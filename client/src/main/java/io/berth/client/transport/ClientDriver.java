@@ -1,6 +1,7 @@
 package io.berth.client.transport;
 
 import io.aeron.Aeron;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.berth.transport.DriverDirectory;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.SystemUtil;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -215,13 +217,21 @@ public final class ClientDriver implements AutoCloseable {
         }
     }
 
-    /** Has the driver look at once at what is asked of it, or is to be sent. */
-    public void wakeDriver() {
-        if (invoker != null) {
-            invoker.invoke();
-        } else if (sockets != null) {
+    /** Whether the thread that polls runs the driver. */
+    public boolean isRunByPeer() {
+        return invoker != null;
+    }
+
+    /**
+     * Has the driver look at once at what is asked of it, or is to be sent.
+     *
+     * @return what it has done on this thread: it may have received something, too.
+     */
+    public int wakeDriver() {
+        if (invoker == null && sockets != null) {
             sockets.wake();
         }
+        return runDriver();
     }
 
     @Override
@@ -256,6 +266,9 @@ public final class ClientDriver implements AutoCloseable {
             final SocketWaiter sockets,
             final String ingressEndpoints,
             final ErrorHandler errorHandler) {
+        if (sockets != null) {
+            sockets.corkRules(channel -> new AckCorkRule());
+        }
         return DriverSetup.newContext(sockets)
                 .threadingMode(ThreadingMode.SHARED)
                 .asyncExecutorEnabled(!IngressEndpoints.areLiterals(ingressEndpoints))
@@ -263,7 +276,10 @@ public final class ClientDriver implements AutoCloseable {
                 .publicationTermBufferLength(PayloadChannels.TERM_LENGTH)
                 .ipcTermBufferLength(64 * 1024)
                 .termBufferSparseFile(true)
-                .imageLivenessTimeoutNs(TimeUnit.SECONDS.toNanos(5))
+                .imageLivenessTimeoutNs(
+                        SystemUtil.getDurationInNanos(
+                                Configuration.IMAGE_LIVENESS_TIMEOUT_PROP_NAME,
+                                TimeUnit.SECONDS.toNanos(5)))
                 .timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(500))
                 .errorHandler(errorHandler);
     }

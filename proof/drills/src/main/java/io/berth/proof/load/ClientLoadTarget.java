@@ -54,6 +54,7 @@ public final class ClientLoadTarget implements LoadTarget {
         this(
                 new InvokeClientContext()
                         .ingressEndpoints(ingress)
+                        .runsDriver(true)
                         .settings(
                                 ClientSettings.defaults()
                                         .withSlots(SLOTS, SLOTS)

@@ -1,0 +1,23 @@
+package io.berth.client.transport;
+
+import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.schemas.payload.ResultAckDecoder;
+import io.berth.transport.CorkRule;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
+/** That a result has arrived only frees memory: its worker hears it with the next payload. */
+final class AckCorkRule implements CorkRule {
+    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
+    @Override
+    public long patienceNs(
+            final int streamId, final DirectBuffer buffer, final int offset, final int length) {
+        return streamId == PayloadChannels.RUN_STREAM_ID
+                        && header.wrap(buffer, offset).templateId() == ResultAckDecoder.TEMPLATE_ID
+                ? PATIENCE_NS
+                : 0;
+    }
+}
