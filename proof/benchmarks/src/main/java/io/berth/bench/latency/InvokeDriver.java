@@ -9,9 +9,8 @@ import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.InvokeRequest;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -26,10 +25,9 @@ public final class InvokeDriver implements OperationDriver {
     public static final int OUTSTANDING = 256;
 
     private static final long READY_NS = TimeUnit.SECONDS.toNanos(30);
-    private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(100);
+
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
 
-    private final LoaderAeron transport;
     private final InvokeClient client;
     private final InvokeRequest request = new InvokeRequest();
     private final Payload[] payloads = new Payload[OUTSTANDING];
@@ -41,7 +39,7 @@ public final class InvokeDriver implements OperationDriver {
             final String tenant,
             final String function,
             final boolean isBooked) {
-        transport = LoaderAeron.launch(ingress);
+
         for (int i = 0; i < OUTSTANDING; i++) {
             payloads[i] = new Payload();
         }
@@ -50,7 +48,7 @@ public final class InvokeDriver implements OperationDriver {
                 InvokeClient.connect(
                         new InvokeClientContext()
                                 .ingressEndpoints(ingress)
-                                .aeron(transport.aeron())
+                                .runsDriver(true)
                                 .workerIdleCloseNs(LoaderAeron.PAUSE_NS)
                                 .bookings(isBooked)
                                 .settings(
@@ -72,15 +70,9 @@ public final class InvokeDriver implements OperationDriver {
             final String function,
             final boolean isBooked) {
         final InvokeDriver driver = new InvokeDriver(ingress, tenant, function, isBooked);
-        final long limitNs = System.nanoTime() + READY_NS;
-        while (!driver.client.isReady()) {
-            if (driver.client.doWork() == 0) {
-                LockSupport.parkNanos(LOOK_NS);
-            }
-            if (System.nanoTime() - limitNs >= 0) {
-                driver.close();
-                throw new IllegalStateException("the balancer does not answer");
-            }
+        if (!driver.client.workUntil(driver.client::isReady, READY_NS)) {
+            driver.close();
+            throw new IllegalStateException("the balancer does not answer");
         }
         return driver;
     }
@@ -116,6 +108,11 @@ public final class InvokeDriver implements OperationDriver {
         return work;
     }
 
+    @Override
+    public void idle(final IdleStrategy polling, final int work, final long longestNs) {
+        client.idle(work, longestNs);
+    }
+
     private void onCallEnded(final CallOutcome outcome) {
         final long operation = ((Payload) outcome.attachment()).buffer.getLong(0);
         if (outcome.end() != ClientEnd.RAN) {
@@ -131,7 +128,7 @@ public final class InvokeDriver implements OperationDriver {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(client, transport);
+        client.close();
     }
 
     /** The payload of the call in one slot. */

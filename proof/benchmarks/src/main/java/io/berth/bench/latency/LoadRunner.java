@@ -14,6 +14,12 @@ public final class LoadRunner {
     private static final int SLOT_BITS =
             Integer.numberOfTrailingZeros(OperationDriver.MOST_OUTSTANDING);
 
+    /**
+     * A socket can't be waited for less than a millisecond. An operation that falls due until an
+     * answer comes is late, which counts in its latency.
+     */
+    private static final long ANSWER_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(1_100);
+
     private static final byte FREE = 0;
     private static final byte OFFERED = 1;
     private static final byte ANSWERED = 2;
@@ -116,7 +122,7 @@ public final class LoadRunner {
                 work++;
                 nowNs = clock.nanoTime();
             }
-            poll(work);
+            poll(work, endNs);
             nowNs = clock.nanoTime();
         }
         return 0;
@@ -137,7 +143,7 @@ public final class LoadRunner {
                 work++;
                 nowNs = clock.nanoTime();
             }
-            poll(work);
+            poll(work, outstanding == 0 ? dueNs : Math.max(dueNs, nowNs + ANSWER_WAIT_NS));
             nowNs = clock.nanoTime();
         }
         giveUpPending();
@@ -152,17 +158,18 @@ public final class LoadRunner {
         return (long) (number * 1e9 / ratePerS);
     }
 
-    private void poll(final int workBefore) {
+    private void poll(final int workBefore, final long untilNs) {
         final int work = workBefore + driver.poll(listener);
         failOnFault();
-        idle.idle(work);
+        driver.idle(
+                idle, work, work > 0 || hasPending ? 0 : Math.max(0, untilNs - clock.nanoTime()));
     }
 
     private void drain() {
         giveUpPending();
         final long limitNs = clock.nanoTime() + drainLimitNs;
         while (outstanding > 0) {
-            poll(0);
+            poll(0, limitNs);
             if (clock.nanoTime() - limitNs >= 0) {
                 throw new IllegalStateException(
                         String.format(

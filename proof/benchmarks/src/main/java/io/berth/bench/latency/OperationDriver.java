@@ -1,5 +1,7 @@
 package io.berth.bench.latency;
 
+import org.agrona.concurrent.IdleStrategy;
+
 /**
  * What is measured of one subject, as the loader sees it: operations are offered, and are answered
  * and finished later. Used by one thread. Everything that belongs to the transport (conductor,
@@ -30,6 +32,17 @@ public interface OperationDriver extends AutoCloseable {
      * @return a measure of work done; 0 lets the loader idle.
      */
     int poll(OperationListener listener);
+
+    /**
+     * Between two turns. One that can waits for its sockets, as a client of Berth does.
+     *
+     * @param polling how the others wait.
+     * @param work what the turn did; with more than 0 there is no wait.
+     * @param longestNs the loader has something to do then.
+     */
+    default void idle(final IdleStrategy polling, final int work, final long longestNs) {
+        polling.idle(work);
+    }
 
     /** 0 to {@link #mostOutstanding} - 1: an index for tables of what is open. */
     static int slot(final long operation) {

@@ -5,10 +5,12 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.berth.client.transport.ClientDriver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The floor of the payload's path: a message over Aeron to another process and back. */
@@ -26,16 +28,19 @@ public final class UdpDriver implements OperationDriver {
     private static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final LoaderAeron transport;
+    private final ClientDriver transport;
+    private final IdleStrategy waiting;
     private final Aeron aeron;
     private final ExclusivePublication pings;
     private final Subscription pongs;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MESSAGE_LENGTH]);
     private final FragmentHandler onPong = this::onPong;
     private OperationListener listener;
+    private long longestWaitNs;
 
-    private UdpDriver(final LoaderAeron transport, final String ping, final String pong) {
+    private UdpDriver(final ClientDriver transport, final String ping, final String pong) {
         this.transport = transport;
+        waiting = transport.newPeersStrategy(() -> longestWaitNs);
         aeron = transport.aeron();
         pongs = aeron.addSubscription("aeron:udp?endpoint=" + pong, PONG_STREAM);
         pings = aeron.addExclusivePublication("aeron:udp?endpoint=" + ping, PING_STREAM);
@@ -48,10 +53,12 @@ public final class UdpDriver implements OperationDriver {
      * @param pong where it answers to.
      */
     public static UdpDriver connect(final String ping, final String pong) {
-        final UdpDriver driver = new UdpDriver(LoaderAeron.launch("0=" + ping), ping, pong);
+        final UdpDriver driver =
+                new UdpDriver(
+                        ClientDriver.launchOnOneThread("0=" + ping, Loader::complain), ping, pong);
         final long limitNs = System.nanoTime() + CONNECT_NS;
         while (!driver.pings.isConnected() || !driver.pongs.isConnected()) {
-            driver.aeron.conductorAgentInvoker().invoke();
+            driver.runAeron();
             LockSupport.parkNanos(LOOK_NS);
             if (System.nanoTime() - limitNs >= 0) {
                 driver.close();
@@ -80,7 +87,17 @@ public final class UdpDriver implements OperationDriver {
     @Override
     public int poll(final OperationListener operationListener) {
         listener = operationListener;
-        return aeron.conductorAgentInvoker().invoke() + pongs.poll(onPong, FRAGMENTS);
+        return runAeron() + pongs.poll(onPong, FRAGMENTS);
+    }
+
+    private int runAeron() {
+        return transport.runDriver() + aeron.conductorAgentInvoker().invoke();
+    }
+
+    @Override
+    public void idle(final IdleStrategy polling, final int work, final long longestNs) {
+        longestWaitNs = longestNs;
+        waiting.idle(work);
     }
 
     private void onPong(

@@ -61,7 +61,7 @@ abstract class BenchCluster implements Subject {
     }
 
     /** Time-outs of media drivers and of their clients in one process. */
-    private static List<String> pauseOptions() {
+    static List<String> pauseOptions() {
         final long ns = PAUSE.toNanos();
         return List.of(
                 "-Daeron.driver.timeout=" + TimeUnit.NANOSECONDS.toMillis(ns),

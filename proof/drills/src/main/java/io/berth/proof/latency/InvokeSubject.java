@@ -99,7 +99,7 @@ final class InvokeSubject extends BenchCluster {
         return new LoaderCommand(
                 InvokeDriver.class.getName(),
                 List.of(ingress(), TENANT, FUNCTION, Boolean.toString(isBooked)),
-                List.of());
+                pauseOptions());
     }
 
     @Override

@@ -65,7 +65,8 @@ final class UdpSubject implements Subject {
 
     @Override
     public LoaderCommand loader() {
-        return new LoaderCommand(UdpDriver.class.getName(), List.of(ping, pong), List.of());
+        return new LoaderCommand(
+                UdpDriver.class.getName(), List.of(ping, pong), BenchCluster.pauseOptions());
     }
 
     @Override
