@@ -15,21 +15,21 @@ class InvokeClientContextTest {
     }
 
     @Test
-    void shouldBookOnlyWhereToldTo() {
-        assertEquals(false, isBooking(new InvokeClientContext()));
-        assertEquals(true, isBooking(new InvokeClientContext().bookings(true)));
+    void shouldBookUnlessToldNotTo() {
+        assertEquals(true, isBooking(new InvokeClientContext()));
+        assertEquals(false, isBooking(new InvokeClientContext().bookings(false)));
         assertEquals(
-                true,
+                false,
                 isBooking(
                         new InvokeClientContext()
-                                .settings(ClientSettings.defaults().withBookings(true))));
+                                .settings(ClientSettings.defaults().withBookings(false))));
     }
 
     @Test
     void shouldTakeThePropertyOfTheProcessUnlessTheProgramSaysOtherwise() {
-        System.setProperty(InvokeClientContext.BOOKINGS, "on");
-        assertEquals(true, isBooking(new InvokeClientContext()));
-        assertEquals(false, isBooking(new InvokeClientContext().bookings(false)));
+        System.setProperty(InvokeClientContext.BOOKINGS, "off");
+        assertEquals(false, isBooking(new InvokeClientContext()));
+        assertEquals(true, isBooking(new InvokeClientContext().bookings(true)));
 
         System.setProperty(InvokeClientContext.BOOKINGS, "maybe");
         final ConfigurationException refusal =

@@ -62,7 +62,7 @@ public record ClientSettings(
         check("retryBaseNs", retryBaseNs, MS, 60_000 * MS);
     }
 
-    /** Without bookings. */
+    /** With bookings. */
     public ClientSettings(
             final int slotsWanted,
             final int maxQueuedCalls,
@@ -91,12 +91,12 @@ public record ClientSettings(
                 retryPercent,
                 retryBurst,
                 retryBaseNs,
-                false);
+                true);
     }
 
     /**
      * The defaults: 256 slots, 4,096 waiting calls, resend after 250 ms to 2 s, at most 4 attempts,
-     * retries 20 %, no bookings.
+     * retries 20 %, bookings.
      */
     public static ClientSettings defaults() {
         return Drafts.record(ClientSettings.class, new Draft());
@@ -159,6 +159,6 @@ public record ClientSettings(
         public int retryPercent = 20;
         public int retryBurst = 100;
         public long retryBaseNs = 20 * MS;
-        public boolean bookings;
+        public boolean bookings = true;
     }
 }

@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Calls one function at a steady rate through the low-level client, and allocates nothing itself:
  * all calls share one payload, which nobody writes. What the calling thread allocates is the
- * client's.
+ * client's. Each call goes through the log, so that the nodes have their part.
  */
 final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
     private static final long PAUSE_NS = 50_000;
@@ -37,7 +37,10 @@ final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
         payload.putLong(0, runNs, ByteOrder.LITTLE_ENDIAN);
         client =
                 InvokeClient.connect(
-                        new InvokeClientContext().ingressEndpoints(ingress).listener(this));
+                        new InvokeClientContext()
+                                .ingressEndpoints(ingress)
+                                .bookings(false)
+                                .listener(this));
         if (!client.workUntil(client::isReady, connectLimit.toNanos())) {
             client.close();
             throw new CheckFailed("no leader answered the client");

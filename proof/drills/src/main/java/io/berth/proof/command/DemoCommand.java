@@ -13,6 +13,7 @@ import io.berth.proof.trace.ReplaySettings;
 import io.berth.proof.trace.Trace;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code berth demo}. */
@@ -83,6 +84,8 @@ public final class DemoCommand extends ReportingCommand implements ProofCommand 
             paramLabel = "DIR",
             description = "Keep logs and data in this directory.")
     private Path keep;
+
+    @Mixin private BookingOptions bookings;
 
     @Override
     protected void execute() {

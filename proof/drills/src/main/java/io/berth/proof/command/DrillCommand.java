@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -93,6 +94,8 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             paramLabel = "DIR",
             description = "Keep the logs and data of each drill under this directory.")
     private Path keep;
+
+    @Mixin private BookingOptions bookings;
 
     @Override
     protected void execute() {

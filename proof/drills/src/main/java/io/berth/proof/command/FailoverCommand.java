@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code berth failover}. */
@@ -131,6 +132,8 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
             paramLabel = "DIR",
             description = "Keep logs and data in this directory.")
     private Path keep;
+
+    @Mixin private BookingOptions bookings;
 
     @Override
     protected void execute() {

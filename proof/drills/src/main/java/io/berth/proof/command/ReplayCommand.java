@@ -162,6 +162,8 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
 
     @Mixin private ConnectOptions connection;
 
+    @Mixin private BookingOptions bookings;
+
     @Override
     protected void execute() {
         JsonReport.checkWritable(hgrm);

@@ -102,6 +102,8 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
 
     @Mixin private ConnectOptions connection;
 
+    @Mixin private BookingOptions bookings;
+
     @Override
     protected void execute() {
         JsonReport.checkWritable(hgrm);

@@ -1,5 +1,6 @@
 package io.berth.proof.harness;
 
+import io.berth.client.InvokeClientContext;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cluster.LocalCluster;
@@ -46,6 +47,7 @@ public final class DrillClientProcess implements AutoCloseable {
         this.name = name;
         deadline = shape.deadline();
         set(DrillClientSettings.NAME, name);
+        set(DrillClientSettings.BOOKINGS, new InvokeClientContext().bookings());
         if (cluster.history().isOn()) {
             set(DrillClientSettings.HISTORY_DIR, cluster.history().directory());
         }

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
  * @param function that it calls.
  * @param runNs run time of each call, in a synthetic function.
  * @param deadlineNs of each call.
+ * @param bookings whether its clients book.
  */
 public record DrillClientSettings(
         String ingress,
@@ -38,7 +39,8 @@ public record DrillClientSettings(
         String tenant,
         String function,
         long runNs,
-        long deadlineNs) {
+        long deadlineNs,
+        boolean bookings) {
     static final String PREFIX = "berth.";
     static final String INGRESS = "berth.cluster.ingress";
     static final String EGRESS_ADDRESS = "berth.client.egress.address";
@@ -54,6 +56,7 @@ public record DrillClientSettings(
     static final String FUNCTION = "berth.drill.function";
     static final String RUN = "berth.drill.run";
     static final String DEADLINE = "berth.drill.deadline";
+    static final String BOOKINGS = "berth.drill.bookings";
 
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
@@ -82,7 +85,8 @@ public record DrillClientSettings(
                         properties.requiredText(TENANT, "of the function"),
                         properties.requiredText(FUNCTION, "that it calls"),
                         properties.durationNs(RUN, MS, 0, HOUR),
-                        properties.durationNs(DEADLINE, 10_000 * MS, MS, HOUR));
+                        properties.durationNs(DEADLINE, 10_000 * MS, MS, HOUR),
+                        Boolean.parseBoolean(properties.text(BOOKINGS, "true")));
         properties.refuseUnknown(PREFIX);
         return settings;
     }

@@ -70,6 +70,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
                                             ClientSettings.defaults()
                                                     .withSlots(
                                                             settings.slots(), 4 * settings.slots()))
+                                    .bookings(settings.bookings())
                                     .errorHandler(errorHandler),
                             Duration.ofNanos(settings.deadlineNs()),
                             recorder);

@@ -31,6 +31,7 @@ public final class ClientLoadTarget implements LoadTarget {
     private int[] handles = {};
     private Consumer<LoadCall> listener;
     private boolean safeToRepeat;
+    private boolean mayBook = true;
     private int payloadBytes = Long.BYTES;
     private final ArrayDeque<SyntheticCall> ended = new ArrayDeque<>();
     private volatile int damaged;
@@ -93,6 +94,12 @@ public final class ClientLoadTarget implements LoadTarget {
         return client;
     }
 
+    /** From now on each call goes through the log. */
+    public ClientLoadTarget withoutBookings() {
+        mayBook = false;
+        return this;
+    }
+
     /** From now on a call may run more than once, or must not. */
     public void safeToRepeat(final boolean isSafe) {
         safeToRepeat = isSafe;
@@ -131,6 +138,7 @@ public final class ClientLoadTarget implements LoadTarget {
                 .payloadLength(call.payloadLength())
                 .deadlineNs(deadlineNs)
                 .safeToRepeat(safeToRepeat)
+                .mayBook(mayBook)
                 .intendedStartNs(intendedStartNs);
         recorder.asked(call, request, client.clientId());
         client.invoke(request, call);

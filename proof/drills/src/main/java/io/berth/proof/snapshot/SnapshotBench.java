@@ -98,7 +98,7 @@ public final class SnapshotBench extends Harness {
                 own(
                         new BackgroundLoad(
                                 OpenEndedRate.steady(settings.ratePerSecond(), 1, RUN_NS),
-                                connect(DEADLINE, TENANT, List.of(LOAD)),
+                                connect(DEADLINE, TENANT, List.of(LOAD)).withoutBookings(),
                                 DEADLINE,
                                 calls));
         // When each was asked for, when it was there, and elections meanwhile.
