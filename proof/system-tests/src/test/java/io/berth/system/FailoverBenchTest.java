@@ -32,6 +32,7 @@ class FailoverBenchTest {
                         1,
                         Duration.ZERO,
                         RATE,
+                        true,
                         "default",
                         "dev",
                         1,

@@ -3,7 +3,6 @@ package io.berth.bench.latency;
 import io.berth.bench.Target;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** What ratios should be. A target is met when the median of the rounds meets it. */
@@ -78,19 +77,12 @@ public final class LatencyTargets {
 
     private static Target most(
             final String what, final ModeRatio ratio, final PairedRatio value, final double most) {
-        return new Target(
-                name(ratio.of(), ratio.to(), ratio.load(), what),
-                String.format(Locale.ROOT, "at most %.2f", most),
-                text(value),
-                value.median() <= most);
+        return value.atMost(most, name(ratio.of(), ratio.to(), ratio.load(), what));
     }
 
     private static Target leastThroughput(final ModeRatio ratio, final double least) {
-        return new Target(
-                name(ratio.of(), ratio.to(), ratio.load(), "operations a second"),
-                String.format(Locale.ROOT, "at least %.2f", least),
-                text(ratio.throughput()),
-                ratio.throughput().median() >= least);
+        return ratio.throughput()
+                .atLeast(least, name(ratio.of(), ratio.to(), ratio.load(), "operations a second"));
     }
 
     /** An invocation takes a decision, and a payload's way there and back. */
@@ -108,11 +100,7 @@ public final class LatencyTargets {
         }
         final PairedRatio value = PairedRatio.of(invoke.p50s(), sum);
         return Optional.of(
-                new Target(
-                        name(INVOKE, "decision + 1.5 udp", invoke.load(), "p50"),
-                        "at most 1.00",
-                        text(value),
-                        value.median() <= 1));
+                value.atMost(1, name(INVOKE, "decision + 1.5 udp", invoke.load(), "p50")));
     }
 
     private static String name(
@@ -124,10 +112,5 @@ public final class LatencyTargets {
                 load.mode().label(),
                 load.ratePerS() == 0 ? "" : " " + load.ratePerS() + "/s",
                 what);
-    }
-
-    private static String text(final PairedRatio value) {
-        return String.format(
-                Locale.ROOT, "%.2f (%.2f to %.2f)", value.median(), value.low(), value.high());
     }
 }

@@ -1,6 +1,9 @@
 package io.berth.bench.latency;
 
-import java.util.Arrays;
+import io.berth.bench.Target;
+import java.util.Locale;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * The ratio of two things measured in the same rounds: the median of the rounds' ratios with an
@@ -30,13 +33,33 @@ public record PairedRatio(double median, double low, double high) {
         if (of.length != to.length || of.length < LatencyPlan.LEAST_ROUNDS) {
             throw new IllegalArgumentException(of.length + " and " + to.length + " rounds");
         }
-        final double[] ratios = new double[of.length];
-        for (int i = 0; i < ratios.length; i++) {
-            ratios[i] = of[i] / to[i];
-        }
-        Arrays.sort(ratios);
+        return of(IntStream.range(0, of.length).mapToDouble(i -> of[i] / to[i]));
+    }
+
+    /**
+     * @param rounds one figure of each, a ratio or not.
+     */
+    public static PairedRatio of(final DoubleStream rounds) {
+        final double[] ratios = rounds.sorted().toArray();
         final int rank = rank(ratios.length);
         return new PairedRatio(median(ratios), ratios[rank - 1], ratios[ratios.length - rank]);
+    }
+
+    /** The median with its interval. */
+    public String text() {
+        return String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", median, low, high);
+    }
+
+    /** A target that is met when the median is not above the bound. */
+    public Target atMost(final double bound, final String name) {
+        return new Target(
+                name, String.format(Locale.ROOT, "at most %.2f", bound), text(), median <= bound);
+    }
+
+    /** A target that is met when the median is not below the bound. */
+    public Target atLeast(final double bound, final String name) {
+        return new Target(
+                name, String.format(Locale.ROOT, "at least %.2f", bound), text(), median >= bound);
     }
 
     /** Of a sorted array. */

@@ -12,6 +12,7 @@ import io.berth.bench.latency.ModeResults;
 import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.SubjectContext;
 import io.berth.bench.latency.SubjectProvider;
+import io.berth.client.InvokeClientContext;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.Subcommands;
@@ -37,7 +38,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -84,6 +84,12 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
             description =
                     "6 rounds of turns of 200 ms, one rate, warm-ups of at most 3 s: a first look.")
     private boolean quick;
+
+    @Option(
+            names = "--bookings",
+            description =
+                    "Afterwards, for as many rounds: two clients that share booked slots, what that costs the nodes, and a leader that is killed.")
+    private boolean bookings;
 
     @Option(
             names = "--rounds",
@@ -151,6 +157,9 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
     protected void execute() {
         PlotFile.checkEnding(plot);
         final LatencyPlan plan = plan();
+        Checks.check(
+                !bookings || new InvokeClientContext().bookings(),
+                "--bookings needs clients that book, but BERTH_CLIENT_BOOKINGS is off");
         Checks.check(sync == 0 || sync == 1, "--sync must be 0 or 1, not " + sync);
         Checks.check(
                 List.of("dev", "low-latency").contains(profile),
@@ -160,7 +169,18 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
         makeDirectory(histograms);
         final LatencyReport report = measure(plan, subjects, chosen);
         print(plan, report);
-        writeJson(report.toMap(Machine.describe()));
+        final List<Target> targets = new ArrayList<>(LatencyTargets.of(report, sync));
+        if (bookings) {
+            targets.addAll(BookingTargets.measure(plan.rounds(), output.progress()));
+        }
+        if (!targets.isEmpty()) {
+            BenchHeartCommand.print(targets, out);
+        }
+        final Map<String, Object> json = report.toMap(Machine.describe());
+        if (bookings) {
+            json.put("targets", targets.stream().map(Target::toMap).toList());
+        }
+        writeJson(json);
         writeFiles(report);
     }
 
@@ -277,10 +297,6 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
         settings(plan, report).forEach((key, value) -> out.println(key + ": " + value));
         printResults(report);
         printRatios(report);
-        final List<Target> targets = LatencyTargets.of(report, sync);
-        if (!targets.isEmpty()) {
-            BenchHeartCommand.print(targets, out);
-        }
     }
 
     private static Map<String, String> settings(
@@ -329,15 +345,10 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
                 .column("to", ModeRatio::to)
                 .column("mode", ratio -> ratio.load().mode().label())
                 .column("rate/s", ratio -> rate(ratio.load()))
-                .column("p50", ratio -> text(ratio.p50()))
-                .column("p99", ratio -> text(ratio.p99()))
-                .column("done/s", ratio -> text(ratio.throughput()))
+                .column("p50", ratio -> ratio.p50().text())
+                .column("p99", ratio -> ratio.p99().text())
+                .column("done/s", ratio -> ratio.throughput().text())
                 .print(out);
-    }
-
-    private static String text(final PairedRatio ratio) {
-        return String.format(
-                Locale.ROOT, "%.2f (%.2f to %.2f)", ratio.median(), ratio.low(), ratio.high());
     }
 
     private void writeFiles(final LatencyReport report) {

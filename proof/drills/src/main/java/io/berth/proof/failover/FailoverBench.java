@@ -108,7 +108,8 @@ public final class FailoverBench extends Harness {
                                 settings.ratePerSecond(), FUNCTIONS, RUN_TIME.toNanos()),
                         connect(DEADLINE, TENANT, functions),
                         DEADLINE,
-                        tally.andThen(gap).andThen(series)));
+                        tally.andThen(settings.countsResults() ? gap::acceptResult : gap)
+                                .andThen(series)));
     }
 
     /**

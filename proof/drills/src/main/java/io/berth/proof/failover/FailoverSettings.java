@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  *     then; 0: never.
  * @param calm time without strikes that is watched after the rounds; zero: none.
  * @param ratePerSecond invocations a second.
+ * @param countsResults whether a gap is a time without a result, not without a placement.
  * @param failoverProfile timings of the nodes: default or fast.
  * @param profile threads of the nodes: dev or low-latency.
  * @param seed of the choice of nodes and of the moments of strikes.
@@ -32,6 +33,7 @@ public record FailoverSettings(
         int snapshotEvery,
         Duration calm,
         int ratePerSecond,
+        boolean countsResults,
         String failoverProfile,
         String profile,
         long seed,
@@ -59,6 +61,7 @@ public record FailoverSettings(
         public int snapshotEvery;
         public Duration calm = Duration.ZERO;
         public int ratePerSecond;
+        public boolean countsResults;
         public String failoverProfile = "default";
         public String profile = "dev";
         public long seed = 1;

@@ -57,6 +57,11 @@ public final class PlacementGap implements Consumer<LoadCall> {
         record(call.startNs(), call.placedNs(), call.endNs());
     }
 
+    /** In place of {@link #accept}, for gaps between results. */
+    public void acceptResult(final LoadCall call) {
+        record(call.startNs(), call.isOk() ? call.endNs() : LoadCall.NEVER, call.endNs());
+    }
+
     /** Drops what had its placement, or its end without one, before a time. */
     public synchronized void forgetBefore(final long ns) {
         int kept = 0;

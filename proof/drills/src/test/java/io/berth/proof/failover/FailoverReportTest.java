@@ -152,6 +152,7 @@ class FailoverReportTest {
                         0,
                         Duration.ZERO,
                         1_000,
+                        false,
                         "default",
                         "dev",
                         1,

@@ -1,0 +1,98 @@
+package io.berth.proof.bookings;
+
+import io.berth.config.BackgroundThread;
+import io.berth.ops.CheckFailed;
+import io.berth.proof.load.ClientLoadTarget;
+import io.berth.proof.load.LoadCall;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** One client on a thread of its own, whose callers each call again when their call has ended. */
+final class Callers implements AutoCloseable {
+    private static final long JOIN_MS = 10_000;
+
+    private final ClientLoadTarget target;
+    private final Thread thread = new Thread(this::run, "berth-callers");
+    private volatile Order order = new Order(0, 0, 0, 0);
+    private volatile Consumer<LoadCall> listener = call -> {};
+    private volatile int sent;
+    private volatile int ended;
+    private volatile String failure;
+    private volatile boolean isClosed;
+
+    private record Order(int function, int callers, long runNs, int lastCall) {}
+
+    /**
+     * @param target closed with this.
+     */
+    Callers(final ClientLoadTarget target) {
+        this.target = target;
+        target.listener(this::onEnded);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** From now on so many call the function that the target knows by this index. */
+    void keep(final int function, final int callers, final Duration runTime) {
+        follow(new Order(function, callers, runTime.toNanos(), Integer.MAX_VALUE));
+    }
+
+    /** One call, while there is no other. */
+    void callOnce(final int function) {
+        follow(new Order(function, 1, 0, sent + 1));
+    }
+
+    /** Nobody calls again. */
+    void rest() {
+        keep(0, 0, Duration.ZERO);
+    }
+
+    private void follow(final Order next) {
+        order = next;
+        target.client().wake();
+    }
+
+    /** Who hears the ends from now on, on the client's thread. */
+    <T extends Consumer<LoadCall>> T tell(final T ends) {
+        listener = ends;
+        return ends;
+    }
+
+    /**
+     * @throws CheckFailed when a call has not completed.
+     */
+    int completed() {
+        if (failure != null) {
+            throw new CheckFailed(failure);
+        }
+        return ended;
+    }
+
+    private void onEnded(final LoadCall call) {
+        if (!call.isOk()) {
+            failure = "a call ended " + call.endText();
+        }
+        listener.accept(call);
+        ended++;
+    }
+
+    private void run() {
+        try (target) {
+            while (!isClosed) {
+                final Order now = order;
+                while (sent - ended < now.callers && sent < now.lastCall && failure == null) {
+                    target.invoke(sent++, now.function, now.runNs, System.nanoTime());
+                }
+                target.idle(target.poll(), Long.MAX_VALUE);
+            }
+        } catch (final RuntimeException ex) {
+            failure = "a client failed: " + ex;
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        BackgroundThread.join(thread, JOIN_MS);
+    }
+}

@@ -1,0 +1,2 @@
+/** What bookings must show, measured on real cells. */
+package io.berth.proof.bookings;
