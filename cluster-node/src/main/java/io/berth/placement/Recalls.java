@@ -96,21 +96,37 @@ final class Recalls {
                 final int seekers =
                         2 * invocations.get(waiting, InvocationTable.CLIENT) + (mayBook ? 1 : 0);
                 if (seekers != inVain && isSearching(waiting)) {
-                    seekFor(waiting);
-                    final int booking = find(limit);
-                    if (booking == NONE) {
-                        inVain = seekers;
-                    } else {
-                        recall(booking, waiting);
+                    if (recallFor(waiting, limit)) {
                         recalled++;
+                    } else {
+                        inVain = seekers;
                     }
                 }
                 looked++;
                 waiting = queue.next(waiting);
             }
+            // Those who have their shares must not hide a newcomer.
+            if (waiting != NONE
+                    && recalled == 0
+                    && inVain != Integer.MIN_VALUE
+                    && isSearching(queue.last(ofFunction))) {
+                recallFor(queue.last(ofFunction), limit);
+            }
         }
         core.steps.takeNodes(looked);
         return recalled < MAX_AT_ONCE;
+    }
+
+    /**
+     * @return whether a booking gives way.
+     */
+    private boolean recallFor(final int waiting, final RejectReason limit) {
+        seekFor(waiting);
+        final int booking = find(limit);
+        if (booking != NONE) {
+            recall(booking, waiting);
+        }
+        return booking != NONE;
     }
 
     /** Recalls a booking on a worker that would have room for the function without it. */

@@ -24,6 +24,8 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.BookingMark;
+import io.berth.wire.FullMark;
+import io.berth.wire.InvokeFlags;
 
 /**
  * What a request slot remembers of its request, and the answers made from it: the same request, the
@@ -247,7 +249,7 @@ final class ResponseCache {
                 invocations.get(invocation, InvocationTable.DEADLINE_AT_NS) - state.nowNs();
         waiting.invocationId = state.invocationId(invocation);
         waiting.remainingNs = remainingNs > 0 ? remainingNs : 0;
-        waiting.position = isPlaced(invocation) ? 0 : position(invocation);
+        waiting.position = isPlaced(invocation) ? 0 : position(invocation) | fullMark(invocation);
         send(
                 waiting,
                 client,
@@ -279,5 +281,12 @@ final class ResponseCache {
 
     boolean hasSession(final int client) {
         return state.clients.get(client, ClientTable.SESSION_ID) != RecordTable.NO_SESSION;
+    }
+
+    private int fullMark(final int invocation) {
+        final boolean mayBook =
+                (state.invocations.get(invocation, InvocationTable.FLAGS) & InvokeFlags.MAY_BOOK)
+                        != 0;
+        return mayBook && core.waitReason.isFull(invocation) ? FullMark.BIT : 0;
     }
 }

@@ -24,6 +24,15 @@ final class WaitReason {
         return causeOf(state.invocations.get(invocation, InvocationTable.FUNCTION));
     }
 
+    /**
+     * @return whether a queued invocation waits for a limit, or for room on the workers.
+     */
+    boolean isFull(final int invocation) {
+        final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
+        return core.limits.blocking(function) != RejectReason.NONE
+                || causeOf(function) == RejectReason.NO_CAPACITY;
+    }
+
     private RejectReason causeOf(final int function) {
         final RejectReason limit = core.limits.blocking(function);
         if (limit != RejectReason.NONE) {

@@ -11,6 +11,7 @@ import io.berth.placement.OperatorRequests.DrainWorker;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.wire.FullMark;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -405,6 +406,37 @@ class RecallRulesTest {
         cell.machine.receive(cell.nowNs, new DrainWorker(Cell.ADMIN, 3, "w1", 0));
         cell.pass(100);
         assertEquals(List.of(token(booking)), tokens("revokeToken"));
+    }
+
+    @Test
+    void shouldRecallForANewcomerBehindManyCallsOfTheClientThatHasAll() {
+        final long function =
+                cell.function(FunctionMaker.named("f").reserved(1).maxQueued(500).settings());
+        final Cell.Client owner = cell.client(cell.newSession(), 200);
+        final Said booking = book(owner, function);
+        for (int slot = 16; slot < 16 + 2 * Recalls.MAX_WAITING; slot++) {
+            owner.invoke(slot, 1, function, BOTH, LONG_MS);
+        }
+
+        ask(second, function, BOTH);
+
+        assertEquals(List.of(token(booking)), tokens("recallBooking"));
+        end(booking);
+        assertServed(second, booking);
+    }
+
+    @Test
+    void shouldTellOnlyWhoMayBookThatItWaitsForALimit() {
+        final long function = limited(1);
+        book(first, function);
+        ask(first, function, BOTH);
+        ask(second, function, MAY_WAIT);
+
+        assertEquals(
+                List.of(false, true, false),
+                cell.out.all("waiting").stream()
+                        .map(said -> FullMark.isIn(said.longArg(6)))
+                        .toList());
     }
 
     // ---- snapshots
