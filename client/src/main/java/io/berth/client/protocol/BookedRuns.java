@@ -11,6 +11,12 @@ final class BookedRuns {
     /** A request without a call, or a booking that was never used, is kept for so long, in ns. */
     static final long UNUSED_NS = 1_000_000_000L;
 
+    /** At a limit such a request is kept for so long after the last booking came, in ns. */
+    static final long AT_LIMIT_NS = 50_000_000L;
+
+    /** A call without a request slot is overtaken by calls that are at most so much younger. */
+    static final long OVERTAKEN_NS = 5_000_000L;
+
     private final ClientCore core;
     private final RequestSender sender;
 
@@ -25,7 +31,7 @@ final class BookedRuns {
      * @return whether it has gone to a worker.
      */
     boolean begin(final long nowNs, final Call call) {
-        final Line line = core.bookings.lineOf(call);
+        final Line line = core.bookings.lineOf(nowNs, call);
         if (line == null) {
             return false;
         }
@@ -35,7 +41,7 @@ final class BookedRuns {
 
     /** The call waits for a run, of whichever kind comes first. */
     void queue(final long nowNs, final Call call) {
-        final Line line = core.bookings.lineOf(call);
+        final Line line = core.bookings.lineOf(nowNs, call);
         if (line != null && call.state == Call.State.RESOLVING) {
             line.called(nowNs);
         }
@@ -61,9 +67,42 @@ final class BookedRuns {
     void onResult(final long nowNs, final RequestSlot slot) {
         if (slot.loggedEnd != null || slot.call.cancelRequested) {
             sender.free(slot, true); // the booking ends with this run, or has ended
+        } else if (keepsAnotherWaiting(nowNs, slot.line)) {
+            sender.free(slot, false); // the next request in its slot ends it (rule 12)
         } else {
             next(nowNs, slot);
         }
+    }
+
+    /** Bookings that are never idle have all request slots, and an older call needs one. */
+    private boolean keepsAnotherWaiting(final long nowNs, final Line line) {
+        final Call other = core.calls.first();
+        if (other == null
+                || core.slots.hasFree()
+                || !core.session.isReady()
+                || other.line == line && line.isForBooking(other)) {
+            return false;
+        }
+        final Call own = line.next(nowNs);
+        return (own == null ? nowNs : own.outcome.startedNs()) - other.outcome.startedNs()
+                > OVERTAKEN_NS;
+    }
+
+    /** The balancer has queued the request: its payload is not too long for a booking. */
+    void onWaiting(final long nowNs, final RequestSlot slot, final boolean isAtLimit) {
+        final Call call = slot.call;
+        slot.isAtLimit = isAtLimit;
+        if (slot.isSpare()) {
+            call.deadlineAtNs = Math.min(call.deadlineAtNs, nowNs + keptNs(slot));
+            core.alarm.at(call.deadlineAtNs);
+        } else if (slot.isAsking && call.line != null) {
+            call.line.onAccepted(call.request.payloadLength());
+            begin(nowNs, call.line, call);
+        }
+    }
+
+    private static long keptNs(final RequestSlot slot) {
+        return slot.isAtLimit ? AT_LIMIT_NS : UNUSED_NS;
     }
 
     /** Nothing runs under the booking: the call that waits first does, or else it is idle. */
@@ -118,7 +157,7 @@ final class BookedRuns {
             call.outcome.attempts--;
         }
         if (slot.invokeLeft && slot.isAsking) {
-            slot.leaveRequestToAny(nowNs + UNUSED_NS);
+            slot.leaveRequestToAny(nowNs + keptNs(slot));
             core.alarm.at(slot.call.deadlineAtNs);
         } else {
             sender.cancelOpen(nowNs, slot);
@@ -211,7 +250,11 @@ final class BookedRuns {
 
     /** No call has used the request, or the booking that it brought, for a while. */
     void onUnused(final long nowNs, final RequestSlot slot) {
-        if (slot.isAsking && slot.line.isOfUse(nowNs - UNUSED_NS, slot.phase != Phase.SENT)) {
+        if (slot.isAsking && slot.isAtLimit && slot.line.bookedNs > nowNs - AT_LIMIT_NS) {
+            slot.call.deadlineAtNs = slot.line.bookedNs + AT_LIMIT_NS; // recalls are under way
+            core.alarm.at(slot.call.deadlineAtNs);
+        } else if (slot.isAsking
+                && slot.line.isOfUse(nowNs - UNUSED_NS, slot.phase != Phase.SENT)) {
             slot.call.deadlineAtNs = nowNs + UNUSED_NS;
             core.alarm.at(slot.call.deadlineAtNs);
         } else {

@@ -23,22 +23,26 @@ final class BookingPool {
     }
 
     /**
+     * A function is booked for one zone at a time. The balancer recalls no booking for a request of
+     * the same client that may book, so those of one zone would starve the calls of another.
+     *
      * @return the line of the call's function; null: the call runs under no booking.
      */
-    Line lineOf(final Call call) {
+    Line lineOf(final long nowNs, final Call call) {
         if (!isOn || !call.request.mayBook()) {
             return null;
         }
-        final Line first = lines.get(call.functionId);
-        for (Line line = first; line != null; line = line.ofOtherZone) {
-            if (line.zone == call.request.zone()) {
-                return line;
-            }
+        final Line known = lines.get(call.functionId);
+        if (known != null && known.zone == call.request.zone()) {
+            return known;
         }
-        if (first == null && lines.size() >= mostFunctions) {
+        if (known != null && known.isInUse(nowNs)) {
+            return null;
+        }
+        if (known == null && lines.size() >= mostFunctions) {
             lines.clear(); // what is under way keeps its line, and ends with it
         }
-        final Line line = new Line(call.request.zone(), first);
+        final Line line = new Line(call.request.zone());
         lines.put(call.functionId, line);
         return line;
     }
@@ -57,7 +61,7 @@ final class BookingPool {
      */
     final class Line {
         private final int zone;
-        private final Line ofOtherZone;
+
         private final Call[] first = new Call[PRIORITIES];
         private final Call[] last = new Call[PRIORITIES];
         private int waiting;
@@ -73,16 +77,24 @@ final class BookingPool {
         /** Requests wait for long: for a limit, or for room on the workers. */
         private boolean isFull;
 
+        /** When it last got a booking. */
+        long bookedNs = Long.MIN_VALUE;
+
         private RequestSlot lastUsed;
         private boolean isHot;
         private long calledNs = Alarm.NEVER;
 
-        /** The longest payload for which the balancer has given a placement, in bytes. */
+        /** The longest payload that the balancer has accepted, in bytes. */
         private int longestPayload = -1;
 
-        private Line(final int zone, final Line ofOtherZone) {
+        private Line(final int zone) {
             this.zone = zone;
-            this.ofOtherZone = ofOtherZone;
+        }
+
+        private boolean isInUse(final long nowNs) {
+            return waiting > 0
+                    || lastUsed != null
+                    || calledNs != Alarm.NEVER && nowNs - calledNs < BookedRuns.UNUSED_NS;
         }
 
         // ---- calls
@@ -126,8 +138,8 @@ final class BookingPool {
             waiting++;
         }
 
-        /** A request for a payload of this length has a placement. */
-        void onPlaced(final int payloadLength) {
+        /** The balancer has placed or queued a request for a payload of this length. */
+        void onAccepted(final int payloadLength) {
             longestPayload = Math.max(longestPayload, payloadLength);
         }
 
@@ -187,10 +199,11 @@ final class BookingPool {
         // ---- requests that may bring a booking
 
         /**
-         * @return whether a request should ask for a booking: the function is called often.
+         * @return whether a request should ask for a booking: the function is called often. One
+         *     that can't use an idle booking does not, so that the balancer may recall that.
          */
-        boolean isHot() {
-            return isHot;
+        boolean wantsBooking() {
+            return isHot && lastUsed == null;
         }
 
         void startAsking(final RequestSlot slot, final int priority) {

@@ -50,7 +50,7 @@ final class RequestSender {
     /** Opens a request for the call: its bytes are fixed here and stay the same at every resend. */
     void open(final long nowNs, final RequestSlot slot, final Call call) {
         forget(slot);
-        if (call.line != null && call.line.isHot() && core.session.knowsBookings()) {
+        if (call.line != null && call.line.wantsBooking() && core.session.knowsBookings()) {
             call.line.startAsking(slot, call.request.priority());
         }
         slot.sequence++;

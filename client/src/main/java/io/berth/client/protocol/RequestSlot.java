@@ -104,6 +104,9 @@ final class RequestSlot {
     /** The request has no placement yet, and may bring a booking. */
     boolean isAsking;
 
+    /** The balancer has said that it waits for a limit, or for room on the workers. */
+    boolean isAtLimit;
+
     /** The placement is a booking; its sequence is the number of the last run. */
     boolean booked;
 
@@ -172,5 +175,6 @@ final class RequestSlot {
         loggedEnd = null;
         resultLimitNs = Alarm.NEVER;
         booked = false;
+        isAtLimit = false;
     }
 }

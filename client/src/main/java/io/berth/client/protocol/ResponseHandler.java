@@ -16,6 +16,7 @@ import io.berth.schemas.protocol.PlacedDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RejectedDecoder;
 import io.berth.schemas.protocol.WaitingDecoder;
+import io.berth.wire.FullMark;
 
 /**
  * What the balancer and the workers say of an open request, and what follows for its call. Whether
@@ -87,6 +88,9 @@ final class ResponseHandler {
         slot.placement.set(offered, endpoint);
         slot.phase = Phase.PLACED;
         slot.booked = slot.line != null && slot.placement.isBooking();
+        if (slot.booked) {
+            slot.line.bookedNs = nowNs;
+        }
         answered(nowNs, slot);
         if (slot.isSpare()) {
             onSparePlaced(nowNs, slot);
@@ -110,7 +114,7 @@ final class ResponseHandler {
             completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.CANCELLED);
         } else {
             if (call.line != null) {
-                call.line.onPlaced(call.request.payloadLength());
+                call.line.onAccepted(call.request.payloadLength());
                 call.line.remove(call);
             }
             sender.sendRun(nowNs, slot);
@@ -148,6 +152,9 @@ final class ResponseHandler {
             slot.phase = Phase.WAITING;
         }
         answered(nowNs, slot);
+        if (slot.phase == Phase.WAITING) {
+            booked.onWaiting(nowNs, slot, FullMark.isIn(message.position()));
+        }
     }
 
     /** Why the last start of a function failed; said before a rejection for that. */

@@ -38,7 +38,10 @@ class BookingPoolTest {
         old.peers.featureLevel = 1;
         old.protocol.onSessionLost(old.now);
         old.connect().welcome(2);
-        final ClientWorld unwilling = ClientWorld.ready();
+        final ClientWorld unwilling =
+                new ClientWorld(ClientSettings.defaults().withBookings(false));
+        unwilling.peers.featureLevel = 2;
+        unwilling.connect().welcome(2);
         for (final ClientWorld any : List.of(old, unwilling)) {
             any.invoke("a");
             any.invoke("b");
@@ -82,7 +85,7 @@ class BookingPoolTest {
     void shouldAskTheBalancerWhetherALongerPayloadMayRun() {
         world.book();
         world.invoke("longer than any before");
-        assertEquals(List.of("invoke 2/1 flags=9"), world.said());
+        assertEquals(List.of("invoke 2/1 flags=1"), world.said(), "it may recall the idle one");
         world.invoke("b");
         world.result(1, 2, 100, RunEnd.COMPLETED, "");
         assertEquals(
@@ -98,10 +101,80 @@ class BookingPoolTest {
             world.request.reset().functionId(ClientWorld.FUNCTION).zone(3);
             world.protocol.invoke(world.now, world.request, "z");
         }
-        assertEquals(List.of("invoke 2/1 flags=1", "invoke 3/1 flags=9"), world.said());
+        assertEquals(List.of("invoke 2/1 flags=1", "invoke 3/1 flags=1"), world.said());
+    }
+
+    @Test
+    void shouldBookForAnotherZoneWhenTheFormerIsNotAskedForAnyMore() {
+        world.invoke("a");
+        world.placed(0, 1, 99);
+        world.result(0, 1, 99, RunEnd.COMPLETED, "");
+        world.pass(1_100);
+        out.take();
+
+        for (int i = 0; i < 2; i++) {
+            world.request.reset().functionId(ClientWorld.FUNCTION).zone(3);
+            world.protocol.invoke(world.now, world.request, "z");
+        }
+
+        assertEquals(List.of("invoke 1/1 flags=1", "invoke 2/1 flags=9"), world.said());
+    }
+
+    @Test
+    void shouldRunALongerPayloadUnderABookingOnceTheBalancerHasQueuedIt() {
+        world.book();
+        world.invoke("b");
+        world.invoke("longer than any before");
+        world.result(1, 2, 100, RunEnd.COMPLETED, "");
+        out.take();
+
+        world.waitingAtLimit(2);
+
+        assertEquals(List.of("run 1/3 token=100" + TO + "longer than any before"), out.take());
     }
 
     // ---- who waits
+
+    @Test
+    void shouldSoonKeepOneRequestWhereTheBalancerSaysThatAllWaitForALimit() {
+        world.book();
+        world.invoke("runs");
+        for (int slot = 2; slot <= 3; slot++) {
+            world.invoke("b");
+            world.waitingAtLimit(slot);
+        }
+        for (int run = 2; run <= 3; run++) {
+            world.result(1, run, 100, RunEnd.COMPLETED, "");
+            world.invoke("c");
+        }
+        out.take();
+
+        world.pass(60);
+        world.invoke("d");
+
+        assertEquals(List.of("cancel 2/1"), out.take());
+    }
+
+    @Test
+    void shouldStarveNoFunctionWhereBusyBookingsHaveAllRequestSlots() {
+        final ClientWorld small = ClientWorld.booking(1);
+        small.invoke("a");
+        small.invoke("b");
+        small.placed(0, 1, 99);
+        small.result(0, 1, 99, RunEnd.COMPLETED, "");
+        small.booked(0, 2, 100);
+        small.request.reset().functionId(ClientWorld.FUNCTION + 1).payloadLength(1);
+        small.protocol.invoke(small.now, small.request, "other");
+        small.invoke("c");
+        small.now += BookedRuns.OVERTAKEN_NS + 1;
+        small.invoke("d");
+        small.out.take();
+
+        small.result(0, 1, 100, RunEnd.COMPLETED, "");
+        assertEquals(List.of("run 0/2 token=100" + TO + "c"), small.out.take());
+        small.result(0, 2, 100, RunEnd.COMPLETED, "");
+        assertEquals(List.of("invoke 0/3 flags=1"), small.said());
+    }
 
     @Test
     void shouldServeWhoWaitsByPriorityThenFirstComeThoughTheBalancerHasTheirRequests() {

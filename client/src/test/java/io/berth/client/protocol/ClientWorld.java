@@ -10,6 +10,7 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.BookingMark;
+import io.berth.wire.FullMark;
 import java.util.List;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -180,6 +181,19 @@ final class ClientWorld {
 
     void bookingRefused(final int slot, final long run, final long token, final long lastRun) {
         peers.onBookingRefused(now, slot, run, token, lastRun);
+    }
+
+    void waitingAtLimit(final int slot) {
+        peers.onWaiting(
+                now,
+                term,
+                egress++,
+                clientId,
+                slot,
+                1,
+                901,
+                1_000 * MS,
+                Integer.toUnsignedLong(FullMark.BIT));
     }
 
     void waiting(final int slot, final long sequence) {
