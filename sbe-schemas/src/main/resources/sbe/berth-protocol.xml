@@ -443,15 +443,19 @@
     <field name="isFinal" id="3" type="BooleanType" description="TRUE: it cannot mend itself, as code that is not there"/>
     <data name="text" id="4" type="varString" description="one line for people"/>
   </sbe:message>
-  <sbe:message name="BookingUse" id="47" sinceVersion="2" description="What ran under bookings since the message before, once a second; after each WorkerWelcome and new term also without any: the worker takes bookings">
+  <sbe:message name="BookingUse" id="47" sinceVersion="2" description="What ran under bookings, once a second; after each WorkerWelcome and new term also without any: the worker takes bookings">
     <field name="workerId" id="1" type="uint64" description="worker id issued by the log"/>
     <field name="registrationEpoch" id="2" type="uint64" description="assigned by the balancer at Hello, only grows"/>
-    <group name="bookings" id="3" dimensionType="groupOfAtMost24" description="at most 24 in a message">
-      <field name="sandboxId" id="4" type="uint64" description="sandbox id"/>
-      <field name="token" id="5" type="uint64" description="fencing token of the booking"/>
-      <field name="busyNs" id="6" type="uint64" description="run time of the runs that ended"/>
-      <field name="runs" id="7" type="uint32" description="runs that ended"/>
-      <field name="failures" id="8" type="uint32" description="those of them with a function error"/>
+    <field name="laterRuns" id="3" type="uint64" description="runs of this incarnation that began under a booking after its first"/>
+    <field name="completed" id="4" type="uint64" description="runs of this incarnation under bookings that ended COMPLETED"/>
+    <field name="failed" id="5" type="uint64" description="those that ended otherwise"/>
+    <group name="bookings" id="6" dimensionType="groupOfAtMost24" description="at most 24 in a message">
+      <field name="sandboxId" id="7" type="uint64" description="sandbox id"/>
+      <field name="token" id="8" type="uint64" description="fencing token of the booking"/>
+      <field name="busyNs" id="9" type="uint64" description="run time of the runs that ended since the message before"/>
+      <field name="lastRun" id="10" type="uint64" description="last run number that began"/>
+      <field name="runs" id="11" type="uint32" description="runs that ended since the message before"/>
+      <field name="running" id="12" type="BooleanType" description="TRUE: a run goes on now"/>
     </group>
   </sbe:message>
 
@@ -912,5 +916,33 @@
     <field name="snapshotLogBytes" id="4" type="int64" description="as in SetStoragePolicy"/>
     <field name="snapshotIntervalNs" id="5" type="int64" description="as in SetStoragePolicy"/>
     <field name="keptLogBytes" id="6" type="int64" description="as in SetStoragePolicy"/>
+  </sbe:message>
+  <sbe:message name="CellBookings" id="112" sinceVersion="2" description="Answers QueryStatus, before the StatusReply; not numbered, so that who does not know it misses nothing">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="correlationId" id="2" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="laterRuns" id="3" type="uint64" description="runs so far that began under a booking after its first; they count as warm placements"/>
+    <field name="completed" id="4" type="uint64" description="runs so far under bookings that ended COMPLETED"/>
+    <field name="failed" id="5" type="uint64" description="those that ended otherwise"/>
+    <field name="held" id="6" type="uint32" description="slots that bookings hold"/>
+    <field name="running" id="7" type="uint32" description="those in which a run went on when their workers last told"/>
+  </sbe:message>
+  <sbe:message name="FunctionBookings" id="113" sinceVersion="2" description="Before a FunctionPage: the bookings of its functions; not numbered, so that who does not know it misses nothing">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="correlationId" id="2" type="uint64" description="chosen by the asker, returned as it is"/>
+    <group name="functions" id="3" dimensionType="groupOfAtMost24" description="those of the page">
+      <field name="functionId" id="4" type="uint64" description="function id"/>
+      <field name="held" id="5" type="uint32" description="slots that bookings hold"/>
+      <field name="running" id="6" type="uint32" description="those in which a run went on when their workers last told"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="InvocationBookings" id="114" sinceVersion="2" description="Before an InvocationPage: which of its invocations are bookings; not numbered, so that who does not know it misses nothing">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="correlationId" id="2" type="uint64" description="chosen by the asker, returned as it is"/>
+    <group name="bookings" id="3" dimensionType="groupOfAtMost24" description="those of the page">
+      <field name="invocationId" id="4" type="uint64" description="invocation id"/>
+      <field name="lastRun" id="5" type="uint64" description="last run number that had begun when its worker last told; 0: it has not told yet"/>
+      <field name="running" id="6" type="BooleanType" description="TRUE: a run went on then"/>
+      <field name="ending" id="7" type="BooleanType" description="TRUE: its worker was told to end it"/>
+    </group>
   </sbe:message>
 </sbe:messageSchema>

@@ -418,20 +418,31 @@
   <sbe:message name="Level" id="17" sinceVersion="2" description="Feature level of the cell; not there at level 1">
     <field name="featureLevel" id="1" type="int32" description="from 2"/>
   </sbe:message>
-  <sbe:message name="BookingWorkers" id="18" sinceVersion="2" description="What the records of workers lack: those that take bookings">
+  <sbe:message name="BookingWorkers" id="19" sinceVersion="2" description="What the records of workers lack: those that take bookings">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the worker"/>
       <field name="takesBookings" id="3" type="int32" description="1: it has sent BookingUse in this registration"/>
+      <field name="laterRuns" id="4" type="int64" description="as in its newest BookingUse"/>
+      <field name="bookedCompleted" id="5" type="int64" description="as in its newest BookingUse"/>
+      <field name="bookedFailed" id="6" type="int64" description="as in its newest BookingUse"/>
     </group>
   </sbe:message>
-  <sbe:message name="Bookings" id="19" sinceVersion="2" description="What the records of invocations lack: bookings, and for whom they are recalled">
+  <sbe:message name="Bookings" id="21" sinceVersion="2" description="What the records of invocations lack: bookings, and for whom they are recalled">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the invocation"/>
       <field name="booking" id="3" type="int32" description="1: its worker has not told of it yet, 2: it has"/>
       <field name="recall" id="4" type="int32" description="of a booking 1: recalled, 2: and ends with the run that goes on; of a waiting call 1: it waits for a recall only"/>
       <field name="recallPeer" id="5" type="int32" description="index of the call for which the booking is recalled, or of the booking recalled last for the call; -1: none"/>
       <field name="nextRecall" id="6" type="int32" description="index of the booking recalled before for the same call; -1: none"/>
+      <field name="lastRun" id="7" type="int32" description="last run number of which its worker has told"/>
+      <field name="running" id="8" type="int32" description="1: a run went on when its worker last told"/>
+      <field name="spilled" id="9" type="int32" description="1: granted beyond the provisioned sandboxes"/>
     </group>
+  </sbe:message>
+  <sbe:message name="BookingCell" id="22" sinceVersion="2" description="What the record of the cell lacks">
+    <field name="laterRuns" id="1" type="int64" description="sum of what workers have told by BookingUse"/>
+    <field name="bookedCompleted" id="2" type="int64" description="the same"/>
+    <field name="bookedFailed" id="3" type="int64" description="the same"/>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>

@@ -35,6 +35,7 @@ final class AdminAnswers {
     record Page<T>(List<T> items, long nextCursor, RejectReason reason) {}
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final AdminPrefaces prefaces = new AdminPrefaces();
     private long highestTerm = Long.MIN_VALUE;
 
     /** By function id, until the page that they come before. */
@@ -102,7 +103,13 @@ final class AdminAnswers {
                                 && correlationId
                                         == buffer.getLong(
                                                 offset + CORRELATION_ID, ByteOrder.LITTLE_ENDIAN);
-                return isAnswer ? decode(templateId, buffer, offset) : null;
+                if (!isAnswer) {
+                    prefaces.take(templateId, buffer, offset, correlationId);
+                    return null;
+                }
+                final Object answer = decode(templateId, buffer, offset);
+                prefaces.clear();
+                return answer;
             }
         }
     }
@@ -146,7 +153,12 @@ final class AdminAnswers {
         final List<FunctionInfo> items = new ArrayList<>();
         for (final FunctionPageDecoder.FunctionsDecoder item : page.functions()) {
             final String startProblem = problems.getOrDefault(item.functionId(), "");
-            items.add(RecordFields.read(FunctionInfo.class, item, startProblem));
+            items.add(
+                    RecordFields.read(
+                            FunctionInfo.class,
+                            item,
+                            startProblem,
+                            prefaces.functions.get(item.functionId())));
         }
         problems.clear();
         return new Page<>(items, nextCursor, reason);
@@ -171,19 +183,22 @@ final class AdminAnswers {
         return new Page<>(items, nextCursor, reason);
     }
 
-    private static Page<InvocationInfo> invocations(final InvocationPageDecoder page) {
+    private Page<InvocationInfo> invocations(final InvocationPageDecoder page) {
         final long nextCursor = page.nextCursor();
         final RejectReason reason = page.reason();
         final List<InvocationInfo> items = new ArrayList<>();
         for (final InvocationPageDecoder.InvocationsDecoder item : page.invocations()) {
-            items.add(InvocationInfo.of(item));
+            items.add(InvocationInfo.of(item, prefaces.invocations.get(item.invocationId())));
         }
         return new Page<>(items, nextCursor, reason);
     }
 
     private CellStatus status(final StatusReplyDecoder status) {
         return RecordFields.read(
-                CellStatus.class, status, sessionsOf == status.correlationId() ? sessions : null);
+                CellStatus.class,
+                status,
+                sessionsOf == status.correlationId() ? sessions : null,
+                prefaces.cell);
     }
 
     private void takeSessions(final SessionUseDecoder sessionUse) {

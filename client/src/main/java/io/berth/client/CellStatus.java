@@ -4,6 +4,7 @@ package io.berth.client;
  * Counts of the replicated state at one log entry.
  *
  * @param sessions null: the leader's version does not tell.
+ * @param bookings null: the cell is below feature level 2.
  */
 public record CellStatus(
         boolean initialised,
@@ -32,7 +33,21 @@ public record CellStatus(
         long lost,
         long repairs,
         long ignored,
-        SessionUse sessions) {
+        SessionUse sessions,
+        Bookings bookings) {
+    /**
+     * The bookings of the cell. All but {@code held} is what workers tell once a second.
+     *
+     * @param held slots that bookings hold; they are part of {@code inFlight}.
+     * @param running those in which a run went on when their workers last told.
+     * @param laterRuns runs so far after the first of their booking: they are part of {@code
+     *     warmPlacements}, and cost no entry of the log.
+     * @param completed runs so far that ended COMPLETED; they are part of the cell's {@code
+     *     completed}.
+     * @param failed runs so far that failed, timed out or were cancelled.
+     */
+    public record Bookings(int held, int running, long laterRuns, long completed, long failed) {}
+
     /** One of a leader that does not tell of its sessions. */
     public CellStatus(
             final boolean initialised,
@@ -88,6 +103,7 @@ public record CellStatus(
                 lost,
                 repairs,
                 ignored,
+                null,
                 null);
     }
 }

@@ -8,6 +8,7 @@ package io.berth.client;
  * @param spillOvers grants so far beyond the provisioned sandboxes.
  * @param scaleUpTokens sandboxes that may be started on demand now.
  * @param startProblem why its last start failed, empty where that is not so.
+ * @param bookings null: the cell is below feature level 2.
  */
 public record FunctionInfo(
         long functionId,
@@ -22,7 +23,17 @@ public record FunctionInfo(
         int provisionedAvailable,
         long spillOvers,
         int scaleUpTokens,
-        String startProblem) {
+        String startProblem,
+        Bookings bookings) {
+    /**
+     * The bookings of a function.
+     *
+     * @param held slots that they hold; these are part of {@code inFlight} and {@code busy}.
+     * @param running those in which a run went on when their workers last told, as they do once a
+     *     second.
+     */
+    public record Bookings(int held, int running) {}
+
     /** One whose last start did not fail. */
     public FunctionInfo(
             final long functionId,
@@ -50,6 +61,7 @@ public record FunctionInfo(
                 provisionedAvailable,
                 spillOvers,
                 scaleUpTokens,
-                "");
+                "",
+                null);
     }
 }

@@ -26,6 +26,7 @@ import io.berth.schemas.protocol.RejectReason;
  * @param priority class 0 (first) to 2.
  * @param cancelling its end is wanted and waits for the worker's word.
  * @param kind how it was placed.
+ * @param booking null: it is none.
  */
 public record InvocationInfo(
         long invocationId,
@@ -45,8 +46,62 @@ public record InvocationInfo(
         RejectReason cause,
         int priority,
         boolean cancelling,
-        PlacementKind kind) {
-    static InvocationInfo of(final InvocationPageDecoder.InvocationsDecoder item) {
+        PlacementKind kind,
+        Booking booking) {
+    /**
+     * A placement that lasts for many runs. Its worker tells of it once a second.
+     *
+     * @param lastRun number of the last run that had begun when its worker last told; 0: it has not
+     *     told yet.
+     * @param running whether a run went on then.
+     * @param ending whether its worker was told to end it.
+     */
+    public record Booking(long lastRun, boolean running, boolean ending) {}
+
+    /** One that is no booking. */
+    public InvocationInfo(
+            final long invocationId,
+            final long functionId,
+            final String tenant,
+            final String function,
+            final long clientId,
+            final long token,
+            final long sandboxId,
+            final long workerId,
+            final String worker,
+            final long ageNs,
+            final long remainingNs,
+            final long placedNs,
+            final int position,
+            final InvocationState state,
+            final RejectReason cause,
+            final int priority,
+            final boolean cancelling,
+            final PlacementKind kind) {
+        this(
+                invocationId,
+                functionId,
+                tenant,
+                function,
+                clientId,
+                token,
+                sandboxId,
+                workerId,
+                worker,
+                ageNs,
+                remainingNs,
+                placedNs,
+                position,
+                state,
+                cause,
+                priority,
+                cancelling,
+                kind,
+                null);
+    }
+
+    static InvocationInfo of(
+            final InvocationPageDecoder.InvocationsDecoder item, final Booking booking) {
         // The texts stand in this order in the message.
         final String tenant = item.tenant();
         final String function = item.functionName();
@@ -69,6 +124,7 @@ public record InvocationInfo(
                 item.cause(),
                 item.priority(),
                 item.cancelling() == BooleanType.TRUE,
-                item.kind());
+                item.kind(),
+                booking);
     }
 }

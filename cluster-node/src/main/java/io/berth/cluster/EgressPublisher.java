@@ -3,8 +3,10 @@ package io.berth.cluster;
 import io.berth.placement.ClientMessages.Placed;
 import io.berth.placement.ClientMessages.Rejected;
 import io.berth.placement.EgressMessage;
+import io.berth.placement.OperatorMessages.OperatorMessage;
 import io.berth.placement.OperatorPages.FunctionPage;
 import io.berth.placement.PlacementOutput;
+import io.berth.placement.Preface;
 import io.berth.placement.WorkerMessages.StartSandbox;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PlacedEncoder;
@@ -107,7 +109,11 @@ public final class EgressPublisher implements PlacementOutput {
 
     /** The peer of a session reads messages up to this version of the schema; else 1. */
     public void onPeerVersion(final long sessionId, final int version) {
-        peerVersions.put(sessionId, version);
+        if (version > peerVersions.missingValue()) {
+            peerVersions.put(sessionId, version);
+        } else {
+            peerVersions.remove(sessionId);
+        }
     }
 
     private boolean reads(final long sessionId, final int version) {
@@ -151,6 +157,9 @@ public final class EgressPublisher implements PlacementOutput {
         }
         if (hasPeer(message.sessionId)) {
             tellProblems(message);
+            if (message instanceof OperatorMessage answer) {
+                tellPreface(answer);
+            }
             if (message instanceof StartSandbox start
                     && start.kind == SandboxKind.HANDLER
                     && !reads(start.sessionId, 2)) {
@@ -173,6 +182,14 @@ public final class EgressPublisher implements PlacementOutput {
                 .wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH)
                 .putMac(certifier.mac(), 0, PlacementCertifier.MAC_LENGTH)
                 .keyId(keyId);
+    }
+
+    private void tellPreface(final OperatorMessage answer) {
+        if (answer.preface() != null && reads(answer.sessionId, Preface.SINCE_VERSION)) {
+            final int length = answer.preface().write(buffer, answer.correlationId);
+            buffer.putLong(TERM_OFFSET, term, MessageHeaderEncoder.BYTE_ORDER);
+            outbox.send(answer.sessionId, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + length);
+        }
     }
 
     /** Why functions do not start, before the message that raises the question. */

@@ -406,6 +406,9 @@ public final class PlacementClusteredService implements ClusteredService {
         counters.set(ServiceCounters.Kind.ENTRIES, heart.entries());
         counters.set(ServiceCounters.Kind.CELL_INITIALISED, heart.initialised() ? 1 : 0);
         counters.set(ServiceCounters.Kind.OUTBOX_WAITING, outbox.size());
+        counters.set(ServiceCounters.Kind.BOOKINGS_HELD, heart.bookingsHeld());
+        counters.set(ServiceCounters.Kind.BOOKINGS_RUNNING, heart.bookingsRunning());
+        counters.set(ServiceCounters.Kind.BOOKED_RUNS, heart.bookedRuns());
         epochs.look(heart, counters);
     }
 

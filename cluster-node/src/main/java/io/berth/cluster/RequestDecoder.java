@@ -316,16 +316,16 @@ final class RequestDecoder {
         use.sessionId = session;
         use.workerId = m.workerId();
         use.registrationEpoch = m.registrationEpoch();
+        use.laterRuns = m.laterRuns();
+        use.completed = m.completed();
+        use.failed = m.failed();
         use.bookings.clear();
         final BookingUseDecoder.BookingsDecoder group = m.bookings();
         while (group.hasNext()) {
             group.next();
-            use.add(
-                    group.sandboxId(),
-                    group.token(),
-                    group.busyNs(),
-                    group.runs(),
-                    group.failures());
+            use.add(group.sandboxId(), group.token(), group.busyNs(), group.runs(), group.lastRun())
+                            .running =
+                    toBoolean(group.running());
         }
         return use;
     }

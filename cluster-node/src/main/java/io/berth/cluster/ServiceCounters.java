@@ -54,7 +54,13 @@ public final class ServiceCounters implements AutoCloseable {
         /** What it is to decide by from the next term on. */
         NEXT_FEATURE_LEVEL("berth-next-feature-level"),
         /** What this node could decide by. */
-        NEWEST_FEATURE_LEVEL("berth-newest-feature-level");
+        NEWEST_FEATURE_LEVEL("berth-newest-feature-level"),
+        /** Slots that bookings hold. */
+        BOOKINGS_HELD("berth-bookings-held"),
+        /** Bookings under which a run went on when their workers last told. */
+        BOOKINGS_RUNNING("berth-bookings-running"),
+        /** Runs under bookings that have ended, as far as their workers have told. */
+        BOOKED_RUNS("berth-booked-runs");
 
         private final String label;
 

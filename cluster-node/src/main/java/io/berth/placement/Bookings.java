@@ -3,9 +3,12 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.WorkerRequests.BookingRuns;
+import io.berth.placement.WorkerRequests.BookingUse;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.DeadlineQueue;
+import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
+import io.berth.placement.state.LongColumn;
 import io.berth.placement.state.OpenBookings;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
@@ -69,10 +72,15 @@ final class Bookings {
                                 == 1;
         if (isBooking) {
             invocations.set(invocation, InvocationTable.BOOKING, InvocationTable.UNHEARD);
-            open.grantedChanged(1);
+            final int function = invocations.get(invocation, InvocationTable.FUNCTION);
+            invocations.set(
+                    invocation,
+                    InvocationTable.SPILLED,
+                    core.provisioned.isExceeded(function) ? 1 : 0);
+            open.grantedChanged(invocation, 1);
             open.add(invocation);
             open.gains(invocation);
-            core.scheduler.slotBooked(invocations.get(invocation, InvocationTable.FUNCTION));
+            core.scheduler.slotBooked(function);
         }
         return isBooking;
     }
@@ -82,7 +90,10 @@ final class Bookings {
         if (isBooking(invocation)) {
             core.recalls.forget(invocation);
             invocations.set(invocation, InvocationTable.BOOKING, 0);
-            open.grantedChanged(-1);
+            invocations.set(invocation, InvocationTable.LAST_RUN, 0);
+            invocations.set(invocation, InvocationTable.SPILLED, 0);
+            open.setRunning(invocation, false);
+            open.grantedChanged(invocation, -1);
         }
     }
 
@@ -93,19 +104,45 @@ final class Bookings {
         workers.set(worker, WorkerTable.TAKES_BOOKINGS, state.level.isAtLeast(2) ? 1 : 0);
     }
 
-    /** Counts what has run, also where the booking has ended since. */
+    /** A worker tells sums, so that no run goes uncounted with a message or a sandbox. */
+    void count(final int worker, final BookingUse use) {
+        if (!state.level.isAtLeast(2)) {
+            return;
+        }
+        final long later = growth(worker, WorkerTable.LATER_RUNS, use.laterRuns);
+        final long completed = growth(worker, WorkerTable.BOOKED_COMPLETED, use.completed);
+        final long failed = growth(worker, WorkerTable.BOOKED_FAILED, use.failed);
+        state.cell.add(CellTable.LATER_RUNS, later);
+        state.cell.add(CellTable.WARM_PLACEMENTS, later);
+        state.cell.add(CellTable.BOOKED_COMPLETED, completed);
+        state.cell.add(CellTable.COMPLETED, completed);
+        state.cell.add(CellTable.BOOKED_FAILED, failed);
+    }
+
+    private long growth(final int worker, final LongColumn column, final long sum) {
+        final long before = workers.get(worker, column);
+        if (sum <= before) {
+            return 0;
+        }
+        workers.set(worker, column, sum);
+        return sum - before;
+    }
+
+    /** Learns from what has run, also where the booking has ended since. */
     void used(final int worker, final BookingRuns use) {
         final int sandbox = state.findSandbox(worker, use.sandboxId);
-        if (sandbox == NONE || use.failures > use.runs) {
+        if (sandbox == NONE) {
             state.countIgnored();
             return;
         }
-        if (sandboxes.get(sandbox, SandboxTable.TOKEN) == use.token) {
-            heardOf(sandboxes.invocation(sandbox));
+        if (sandboxes.get(sandbox, SandboxTable.TOKEN) == use.token && isHeld(sandbox)) {
+            final int booking = sandboxes.invocation(sandbox);
+            heardOf(booking);
+            begunUpTo(booking, use.lastRun);
+            open.setRunning(booking, use.running);
         }
         if (use.runs > 0) {
             final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
-            state.cell.add(CellTable.COMPLETED, use.runs - use.failures);
             core.functionService.runsTook(function, use.runs, use.busyNs);
             core.keepAlive.ranUnderBooking(function);
             sandboxes.set(
@@ -117,11 +154,23 @@ final class Bookings {
         }
     }
 
+    /** Beyond the provisioned sandboxes each run is a spill-over; the grant counted the first. */
+    private void begunUpTo(final int booking, final long lastRun) {
+        final int before = invocations.get(booking, InvocationTable.LAST_RUN);
+        if (lastRun > before && lastRun <= Integer.MAX_VALUE) {
+            invocations.set(booking, InvocationTable.LAST_RUN, (int) lastRun);
+            if (invocations.get(booking, InvocationTable.SPILLED) == 1) {
+                state.functions.add(
+                        invocations.get(booking, InvocationTable.FUNCTION),
+                        FunctionTable.SPILL_OVERS,
+                        lastRun - Math.max(1, before));
+            }
+        }
+    }
+
     /** From here on its worker ends the booking: it needs no deadline, unless it is to end. */
     private void heardOf(final int invocation) {
-        if (invocation != NONE
-                && invocations.get(invocation, InvocationTable.BOOKING)
-                        == InvocationTable.UNHEARD) {
+        if (invocations.get(invocation, InvocationTable.BOOKING) == InvocationTable.UNHEARD) {
             invocations.set(invocation, InvocationTable.BOOKING, InvocationTable.HEARD);
             if (!isToEnd(invocation)) {
                 state.deadlines.cancel(DeadlineQueue.INVOCATION, invocation);
@@ -175,6 +224,7 @@ final class Bookings {
         }
         core.sandboxes.releaseSlot(sandbox);
         if (invocation != NONE) {
+            begunUpTo(invocation, lastRun);
             final InvocationState end =
                     core.invocations.isCancelled(invocation)
                             ? InvocationState.CANCELLED

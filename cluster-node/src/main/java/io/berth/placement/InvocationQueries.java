@@ -41,6 +41,7 @@ final class InvocationQueries {
         if (invocation != NONE) {
             page.items.add(describe(invocation));
         }
+        page.preface = core.bookingQueries.of(page);
         core.operators.send(page, sessionId, correlationId);
     }
 
@@ -74,6 +75,7 @@ final class InvocationQueries {
         if (page.nextCursor == Operators.NO_MORE && hasLostSlots()) {
             page.nextCursor = LOST_SLOTS;
         }
+        page.preface = core.bookingQueries.of(page);
         core.operators.send(page, sessionId, correlationId);
     }
 

@@ -25,9 +25,17 @@ public final class OperatorMessages {
             super(kind);
         }
 
+        /** What is sent before it; null: nothing. */
+        public Preface preface() {
+            return null;
+        }
+
         @Override
         void digest(final StateDigest digest) {
             digest.add(correlationId);
+            if (preface() != null) {
+                preface().digest(digest);
+            }
         }
     }
 
@@ -150,8 +158,16 @@ public final class OperatorMessages {
     public static final class StatusReply extends OperatorMessage {
         public Status status;
 
+        /** Null below feature level 2. */
+        public Preface.OfStatus preface;
+
         public StatusReply() {
             super(28);
+        }
+
+        @Override
+        public Preface preface() {
+            return preface;
         }
 
         @Override

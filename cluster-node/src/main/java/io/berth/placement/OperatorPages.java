@@ -75,8 +75,17 @@ public final class OperatorPages {
 
     /** Functions; the digest has each of them as an output of its own. */
     public static final class FunctionPage extends Page<FunctionDescription> {
+
+        /** Null below feature level 2. */
+        public Preface.OfFunctions preface;
+
         public FunctionPage() {
             super(22);
+        }
+
+        @Override
+        public Preface preface() {
+            return preface;
         }
 
         @Override
@@ -305,8 +314,17 @@ public final class OperatorPages {
 
     /** Open invocations. */
     public static final class InvocationPage extends Page<InvocationDescription> {
+
+        /** Null below feature level 2. */
+        public Preface.OfInvocations preface;
+
         public InvocationPage() {
             super(31);
+        }
+
+        @Override
+        public Preface preface() {
+            return preface;
         }
 
         @Override

@@ -106,6 +106,7 @@ public final class OperatorRequests {
             log.begin(12, timestampNs).add(sessionId).add(correlationId);
             final StatusReply answer = new StatusReply();
             answer.status = log.core.operators.status(log.count() - 1, log.digestBefore());
+            answer.preface = log.core.bookingQueries.ofCell();
             log.core.operators.send(answer, sessionId, correlationId);
         }
     }

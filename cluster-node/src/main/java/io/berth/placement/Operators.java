@@ -211,6 +211,7 @@ final class Operators {
         if (function != NONE) {
             page.items.add(core.functionService.describe(function));
         }
+        page.preface = core.bookingQueries.of(page);
         send(page, sessionId, correlationId);
     }
 
@@ -232,6 +233,7 @@ final class Operators {
                 index -> functions.get(index, FunctionTable.DELETED) == 0,
                 core.functionService::describe,
                 one -> bytesOf(one.settings()));
+        page.preface = core.bookingQueries.of(page);
         send(page, sessionId, correlationId);
     }
 

@@ -36,6 +36,7 @@ final class PlacementCore {
     final CellPolicy cellPolicy;
     final WorkerDrains workerDrains;
     final InvocationQueries invocationQueries;
+    final BookingQueries bookingQueries;
     final WaitReason waitReason;
     final DigestWalk digestWalk;
     final DeficitRoundRobin roundRobin;
@@ -75,6 +76,7 @@ final class PlacementCore {
         cellPolicy = new CellPolicy(this);
         workerDrains = new WorkerDrains(this);
         invocationQueries = new InvocationQueries(this);
+        bookingQueries = new BookingQueries(this);
         waitReason = new WaitReason(this);
         digestWalk = new DigestWalk(this);
         epochs = new CellEpochs(this);

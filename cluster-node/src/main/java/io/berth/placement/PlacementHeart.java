@@ -53,6 +53,15 @@ public interface PlacementHeart {
      */
     int featureLevel();
 
+    /** Slots that bookings hold. */
+    int bookingsHeld();
+
+    /** Bookings under which a run went on when their workers last told. */
+    int bookingsRunning();
+
+    /** Runs under bookings that have ended, as far as their workers have told. */
+    long bookedRuns();
+
     /**
      * Writes everything; the sink gets whole records in order.
      *

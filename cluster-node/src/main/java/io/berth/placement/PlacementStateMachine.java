@@ -109,6 +109,21 @@ public final class PlacementStateMachine implements PlacementCommands, Placement
         return core.epochs.isClosed();
     }
 
+    @Override
+    public int bookingsHeld() {
+        return state.openBookings.granted();
+    }
+
+    @Override
+    public int bookingsRunning() {
+        return state.openBookings.running();
+    }
+
+    @Override
+    public long bookedRuns() {
+        return state.cell.get(CellTable.BOOKED_COMPLETED) + state.cell.get(CellTable.BOOKED_FAILED);
+    }
+
     PlacementState state() {
         return state;
     }

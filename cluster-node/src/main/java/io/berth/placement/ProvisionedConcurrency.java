@@ -126,6 +126,12 @@ final class ProvisionedConcurrency {
         }
     }
 
+    /** Whether the function has provisioned sandboxes, and holds more slots than these. */
+    boolean isExceeded(final int function) {
+        final int wanted = functions.get(function, FunctionTable.PROVISIONED);
+        return wanted > 0 && functions.get(function, FunctionTable.IN_FLIGHT) > wanted;
+    }
+
     // ---- counts
 
     /** Takes in what has changed about the sandbox or its worker. */

@@ -124,14 +124,21 @@ public final class WorkerRequests {
         }
     }
 
-    /**
-     * What ran under bookings since the message before. Also one without any says that the worker
-     * takes bookings.
-     */
+    /** What ran under bookings. Also one without any says that the worker takes bookings. */
     public static final class BookingUse implements IngressMessage {
         public long sessionId;
         public long workerId;
         public long registrationEpoch;
+
+        /** Runs of this incarnation that began under a booking after its first. */
+        public long laterRuns;
+
+        /** Runs of this incarnation under bookings that ended COMPLETED. */
+        public long completed;
+
+        /** Those that ended otherwise. */
+        public long failed;
+
         public List<BookingRuns> bookings = new ArrayList<>();
 
         /** The objects of the largest message so far, filled again for the next. */
@@ -143,7 +150,7 @@ public final class WorkerRequests {
                 final long token,
                 final long busyNs,
                 final long runs,
-                final long failures) {
+                final long lastRun) {
             if (bookings.size() == made.size()) {
                 made.add(new BookingRuns());
             }
@@ -152,7 +159,8 @@ public final class WorkerRequests {
             booking.token = token;
             booking.busyNs = busyNs;
             booking.runs = runs;
-            booking.failures = failures;
+            booking.lastRun = lastRun;
+            booking.running = false;
             bookings.add(booking);
             return booking;
         }
@@ -161,10 +169,12 @@ public final class WorkerRequests {
         public void apply(final long timestampNs, final LogEntries log) {
             final StateDigest digest = log.begin(63, timestampNs);
             digest.add(sessionId).add(workerId).add(registrationEpoch);
+            digest.add(laterRuns).add(completed).add(failed);
             final int worker =
                     log.core.workerSessions.current(sessionId, workerId, registrationEpoch, 0);
             if (worker != NONE) {
                 log.core.bookings.areTaken(worker);
+                log.core.bookings.count(worker, this);
             }
             for (int i = 0; i < bookings.size(); i++) {
                 final BookingRuns booking = bookings.get(i);
@@ -185,14 +195,18 @@ public final class WorkerRequests {
         /** Run time of the runs that ended. */
         public long busyNs;
 
-        /** Runs that ended. */
+        /** Runs that ended since the message before. */
         public long runs;
 
-        /** Those of them with a function error. */
-        public long failures;
+        /** Last run number that began. */
+        public long lastRun;
+
+        /** Whether a run goes on. */
+        public boolean running;
 
         private void addTo(final StateDigest digest) {
-            digest.add(64).add(sandboxId).add(token).add(busyNs).add(runs).add(failures);
+            digest.add(64).add(sandboxId).add(token).add(busyNs).add(runs).add(lastRun);
+            digest.add(running);
         }
     }
 

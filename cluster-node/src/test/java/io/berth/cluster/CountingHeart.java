@@ -76,6 +76,21 @@ public final class CountingHeart implements PlacementHeart {
     }
 
     @Override
+    public int bookingsHeld() {
+        return 0;
+    }
+
+    @Override
+    public int bookingsRunning() {
+        return 0;
+    }
+
+    @Override
+    public long bookedRuns() {
+        return 0;
+    }
+
+    @Override
     public int featureLevel() {
         return FeatureLevel.NEWEST;
     }

@@ -10,13 +10,16 @@ import io.berth.placement.ClientMessages.NotKnown;
 import io.berth.placement.ClientMessages.Placed;
 import io.berth.placement.EgressMessage;
 import io.berth.placement.Messages;
+import io.berth.placement.OperatorMessages;
 import io.berth.placement.OperatorMessages.StatusReply;
 import io.berth.placement.OperatorPages;
 import io.berth.placement.OperatorPages.FunctionPage;
 import io.berth.placement.OperatorPages.WorkerPage;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.Preface;
 import io.berth.placement.WorkerMessages.StartSandbox;
 import io.berth.schemas.protocol.BooleanType;
+import io.berth.schemas.protocol.CellBookingsDecoder;
 import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
@@ -465,5 +468,29 @@ class EgressPublisherTest {
         assertEquals(OutputArguments.STATUS.repairs(), status.repairs());
         say(Ended.class, SESSION, 1, 2, 3, 4, 5, InvocationState.LOST);
         assertEquals(26, new MessageHeaderDecoder().wrap(sessions.sent.get(2), 0).templateId());
+    }
+
+    @Test
+    void shouldSendAPrefaceWithoutANumberAndOnlyToThoseWhoReadIt() {
+        final OperatorMessages.StatusReply reply = new OperatorMessages.StatusReply();
+        reply.sessionId = SESSION;
+        reply.status = OutputArguments.STATUS;
+        reply.preface = new Preface.OfStatus(2, 1, 3, 4, 5);
+        publisher.onPeerVersion(SESSION, 1);
+        publisher.send(reply);
+        publisher.onPeerVersion(SESSION, 2);
+        publisher.send(reply);
+
+        assertEquals(3, sessions.sent.size());
+        final MessageHeaderDecoder head = new MessageHeaderDecoder();
+        final CellBookingsDecoder preface =
+                new CellBookingsDecoder().wrapAndApplyHeader(sessions.sent.get(1), 0, head);
+        assertEquals(
+                List.of(TERM, 2L, 1L), List.of(preface.term(), preface.held(), preface.running()));
+        assertEquals(
+                2,
+                new StatusReplyDecoder()
+                        .wrapAndApplyHeader(sessions.sent.get(2), 0, head)
+                        .egressNumber());
     }
 }

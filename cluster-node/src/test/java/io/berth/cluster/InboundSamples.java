@@ -189,7 +189,7 @@ final class InboundSamples {
                                 .lastCommandApplied(3)
                                 .lastEventSent(4)
                                 .pulseNumber(5)));
-        samples.put("bookingUse", bytes(bookingUse()));
+        bookings(samples);
         final WorkerReportEncoder report =
                 new WorkerReportEncoder()
                         .wrapAndApplyHeader(buffer(), 0, HEADER)
@@ -217,13 +217,25 @@ final class InboundSamples {
                                 .registrationEpoch(2)));
     }
 
+    private static void bookings(final Map<String, byte[]> samples) {
+        samples.put("bookingUse", bytes(bookingUse()));
+    }
+
     private static BookingUseEncoder bookingUse() {
         final BookingUseEncoder use =
                 new BookingUseEncoder()
                         .wrapAndApplyHeader(buffer(), 0, HEADER)
                         .workerId(1)
                         .registrationEpoch(2);
-        use.bookingsCount(1).next().sandboxId(3).token(4).busyNs(5).runs(6).failures(7);
+        use.laterRuns(8).completed(9).failed(10);
+        use.bookingsCount(1)
+                .next()
+                .sandboxId(3)
+                .token(4)
+                .busyNs(5)
+                .runs(6)
+                .lastRun(7)
+                .running(BooleanType.TRUE);
         return use;
     }
 

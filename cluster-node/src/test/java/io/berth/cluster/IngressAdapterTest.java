@@ -196,7 +196,8 @@ class IngressAdapterTest {
         recorded.clear();
         final byte[] use = InboundSamples.all().get("bookingUse");
         feed(use, use.length);
-        assertEquals("bookingUse[11, 22, 1, 2, [[3, 4, 5, 6, 7]]]", recorded.toString());
+        assertEquals(
+                "bookingUse[11, 22, 1, 2, 8, 9, 10, [[3, 4, 5, 6, 7, true]]]", recorded.toString());
         recorded.clear();
         adapter.featureLevel(FeatureLevel.FIRST);
         feed(use, use.length);

@@ -5,6 +5,7 @@ import io.berth.placement.EgressMessage;
 import io.berth.placement.Messages;
 import io.berth.placement.OperatorMessages;
 import io.berth.placement.OperatorPages;
+import io.berth.placement.Preface;
 import io.berth.placement.WorkerMessages;
 import io.berth.placement.state.PolicySettings;
 import java.lang.reflect.Field;
@@ -75,6 +76,9 @@ final class OutputArguments {
         }
         if (type == PolicySettings.class) {
             return PolicySettings.defaults(2);
+        }
+        if (Preface.class.isAssignableFrom(type)) {
+            return null;
         }
         if (type == List.class) {
             return List.of();

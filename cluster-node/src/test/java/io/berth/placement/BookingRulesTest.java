@@ -292,11 +292,11 @@ class BookingRulesTest {
     }
 
     @Test
-    void shouldIgnoreUseThatCanNotBe() {
+    void shouldCountNoSumThatGoesBack() {
         final Said placed = book();
+        worker.use(placed, 5, 0);
         worker.use(placed, 1, 2);
-        assertEquals(0, completed());
-        assertEquals(1, cell.machine.state().cell.get(CellTable.IGNORED));
+        assertEquals(5, completed());
     }
 
     @Test

@@ -285,6 +285,8 @@ final class Cell {
         long pulse;
         long cellEpochSeen;
         long highestToken;
+        long completed;
+        long failed;
         int maxSandboxes = 100;
         int zone;
         String endpoint = "127.0.0.1:4000";
@@ -402,7 +404,11 @@ final class Cell {
         /** Tells of runs of 10 ms under a booking. */
         void use(final Said placed, final long runs, final long failures) {
             final BookingUse use = message(BookingUse.class, session, id, epoch);
-            use.add(placed.longArg(6), placed.longArg(5), runs * 10 * MS, runs, failures);
+            completed += runs - failures;
+            failed += failures;
+            use.completed = completed;
+            use.failed = failed;
+            use.add(placed.longArg(6), placed.longArg(5), runs * 10 * MS, runs, runs);
             machine.receive(nowNs, use);
             check();
         }

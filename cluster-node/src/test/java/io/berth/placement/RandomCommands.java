@@ -398,7 +398,8 @@ final class RandomCommands {
             if (runs == 0) {
                 w.sandboxes.forEach(one -> use.add(one[0], strange, -strange, strange, -1));
             }
-            used.forEach(token -> use.add(token[0], token[1], runs * MS, runs, runs / 8));
+            used.forEach(t -> use.add(t[0], t[1], runs * MS, runs, runs).running = runs > 9);
+            use.completed = runs;
             m.receive(now, use);
         };
     }

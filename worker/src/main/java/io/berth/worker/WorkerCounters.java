@@ -72,6 +72,9 @@ final class WorkerCounters implements AutoCloseable {
         add("berth-worker-sandboxes-gone", () -> counts.sandboxesGone);
         add("berth-allocated-bytes", heapUse::allocatedBytes);
         add("berth-collections", heapUse::collections);
+        add("berth-worker-bookings-held", () -> counts.bookingsHeld);
+        add("berth-worker-bookings-running", () -> counts.bookingsRunning);
+        add("berth-worker-booked-runs", () -> counts.bookedRuns);
     }
 
     /** Brings the counters up to date. */

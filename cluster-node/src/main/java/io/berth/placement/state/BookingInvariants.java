@@ -44,10 +44,37 @@ final class BookingInvariants {
             }
         }
         equal("open bookings", 0, bookings, open.size());
-        holds(open.areGranted() == granted > 0, "granted bookings", granted);
+        equal("granted bookings", 0, granted, open.granted());
+        checkCounts();
         holds(open.areRecalled() == recalled > 0, "recalled bookings", recalled);
         equal("bookings of functions", 0, bookings, walk(state.functions, open.ofFunction));
         equal("bookings of tenants", 0, bookings, walk(state.tenants, open.ofTenant));
+    }
+
+    private void checkCounts() {
+        final FunctionTable functions = state.functions;
+        final int[] booked = new int[functions.highWater()];
+        final int[] running = new int[booked.length];
+        int allRunning = 0;
+        for (int i = 0; i < invocations.highWater(); i++) {
+            if (invocations.isLive(i) && invocations.get(i, InvocationTable.BOOKING) != 0) {
+                final int function = invocations.get(i, InvocationTable.FUNCTION);
+                booked[function]++;
+                running[function] += invocations.get(i, InvocationTable.RUNNING);
+            }
+        }
+        for (int f = 0; f < booked.length; f++) {
+            if (functions.isLive(f)) {
+                equal("bookings of function", f, booked[f], functions.get(f, FunctionTable.BOOKED));
+                equal(
+                        "running bookings of function",
+                        f,
+                        running[f],
+                        functions.get(f, FunctionTable.BOOKED_RUNNING));
+                allRunning += running[f];
+            }
+        }
+        equal("running bookings", 0, allRunning, open.running());
     }
 
     private long keyOf(final int i) {

@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.schemas.snapshot.BookingCellEncoder;
 import io.berth.schemas.snapshot.CellEncoder;
 
 /**
@@ -210,6 +211,19 @@ public final class CellTable extends RecordTable {
 
     /** First of the tenants that are skipped until capacity comes free. */
     static final IntColumn SKIPPED_ROOT = ROW.index();
+
+    static {
+        ROW.sinceLevel2(new BookingCellEncoder());
+    }
+
+    /** Runs so far that began under a booking after its first. */
+    public static final LongColumn LATER_RUNS = ROW.word("laterRuns");
+
+    /** Runs so far under bookings that ended COMPLETED. */
+    public static final LongColumn BOOKED_COMPLETED = ROW.word("bookedCompleted");
+
+    /** Runs so far under bookings that ended otherwise. */
+    public static final LongColumn BOOKED_FAILED = ROW.word("bookedFailed");
 
     /** The one row, for every entry reads much of it. */
     private final long[] row;

@@ -236,6 +236,12 @@ public final class FunctionTable extends RecordTable {
     /** Open booking that was granted last. */
     static final IntColumn BOOKING_TAIL = ROW.index();
 
+    /** Slots that bookings hold. */
+    public static final IntColumn BOOKED = ROW.bits(21);
+
+    /** Those in which a run went on when their workers last told. */
+    public static final IntColumn BOOKED_RUNNING = ROW.bits(21);
+
     FunctionTable() {
         super(ROW);
     }

@@ -118,6 +118,15 @@ public final class InvocationTable extends RecordTable {
     /** The booking that was recalled before for the same call; -1: none. */
     public static final IntColumn NEXT_RECALL = ROW.index("nextRecall");
 
+    /** Last run number of which the worker of the booking has told. */
+    public static final IntColumn LAST_RUN = ROW.bits("lastRun", 31);
+
+    /** 1: a run went on under the booking when its worker last told. */
+    public static final IntColumn RUNNING = ROW.bits("running", 1);
+
+    /** 1: the booking was granted beyond the provisioned sandboxes. */
+    public static final IntColumn SPILLED = ROW.bits("spilled", 1);
+
     static {
         ROW.derived();
     }

@@ -6,7 +6,7 @@ package io.berth.placement.state;
  * @param shift of its lowest bit.
  * @param mask of its bits, before the shift.
  */
-record LongColumn(int word, int shift, long mask) implements Column {
+public record LongColumn(int word, int shift, long mask) implements Column {
     @Override
     public int bits() {
         return Long.bitCount(mask);

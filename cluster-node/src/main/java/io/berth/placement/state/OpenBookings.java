@@ -23,6 +23,7 @@ public final class OpenBookings {
     private int size;
     private int recalled;
     private int granted;
+    private int running;
 
     OpenBookings(final PlacementState state) {
         invocations = state.invocations;
@@ -57,8 +58,35 @@ public final class OpenBookings {
     }
 
     /** One more placement is a booking, or one less. */
-    public void grantedChanged(final int by) {
+    public void grantedChanged(final int booking, final int by) {
+        final int function = invocations.get(booking, InvocationTable.FUNCTION);
         granted += by;
+        functions.add(function, FunctionTable.BOOKED, by);
+    }
+
+    /** Slots that bookings hold, open or not. */
+    public int granted() {
+        return granted;
+    }
+
+    /** Those in which a run went on when their workers last told. */
+    public int running() {
+        return running;
+    }
+
+    /** Whether a run goes on under the booking, by the word of its worker. */
+    public void setRunning(final int booking, final boolean isRunning) {
+        final int now = isRunning ? 1 : 0;
+        runningChanged(booking, now - invocations.get(booking, InvocationTable.RUNNING));
+        invocations.set(booking, InvocationTable.RUNNING, now);
+    }
+
+    private void runningChanged(final int booking, final int by) {
+        running += by;
+        functions.add(
+                invocations.get(booking, InvocationTable.FUNCTION),
+                FunctionTable.BOOKED_RUNNING,
+                by);
     }
 
     /**
@@ -129,8 +157,12 @@ public final class OpenBookings {
     void rebuild() {
         final List<Integer> byAge = new ArrayList<>();
         for (int i = 0; i < invocations.highWater(); i++) {
-            if (invocations.isLive(i) && isOpen(i)) {
-                byAge.add(i);
+            if (invocations.isLive(i) && invocations.get(i, InvocationTable.BOOKING) != 0) {
+                grantedChanged(i, 1);
+                runningChanged(i, invocations.get(i, InvocationTable.RUNNING));
+                if (isOpen(i)) {
+                    byAge.add(i);
+                }
             }
         }
         byAge.sort(
@@ -141,7 +173,6 @@ public final class OpenBookings {
         byAge.forEach(this::add);
         for (int i = 0; i < invocations.highWater(); i++) {
             if (invocations.isLive(i)) {
-                granted += invocations.get(i, InvocationTable.BOOKING) != 0 ? 1 : 0;
                 recalled += isRecalled(i) ? 1 : 0;
                 for (int more = sharesOf(i); more > 0; more--) {
                     gains(i);

@@ -4,6 +4,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.snapshot.SnapshotException;
 import io.berth.placement.snapshot.SnapshotLoader;
+import io.berth.schemas.snapshot.BookingCellDecoder;
 import io.berth.schemas.snapshot.CellDecoder;
 import io.berth.schemas.snapshot.DeadlinesDecoder;
 import io.berth.schemas.snapshot.FreeRecordsDecoder;
@@ -107,6 +108,9 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
             case CellDecoder.TEMPLATE_ID:
                 readRows(state.cell, state.cell.format(), buffer, offset);
                 hasCell = true;
+                break;
+            case BookingCellDecoder.TEMPLATE_ID:
+                readRows(state.cell, state.cell.laterFormat(), buffer, offset);
                 break;
             case RequestSlotsDecoder.TEMPLATE_ID:
                 readRows(state.requestSlots, state.requestSlots.format(), buffer, offset);

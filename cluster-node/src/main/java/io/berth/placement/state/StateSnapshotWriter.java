@@ -71,6 +71,7 @@ public final class StateSnapshotWriter {
         if (state.level.isAtLeast(2)) {
             writeLevel();
             state.tables.forEach(this::writeLater);
+            writeLater(state.cell);
         }
         writeEnd();
     }

@@ -208,6 +208,15 @@ public final class WorkerTable extends RecordTable {
     /** 1: it has sent BookingUse in this registration. */
     public static final IntColumn TAKES_BOOKINGS = ROW.bits("takesBookings", 1);
 
+    /** Runs so far that began under a booking after its first. */
+    public static final LongColumn LATER_RUNS = ROW.word("laterRuns");
+
+    /** Runs so far under bookings that ended COMPLETED. */
+    public static final LongColumn BOOKED_COMPLETED = ROW.word("bookedCompleted");
+
+    /** Runs so far under bookings that ended otherwise. */
+    public static final LongColumn BOOKED_FAILED = ROW.word("bookedFailed");
+
     WorkerTable() {
         super(ROW);
     }

@@ -19,6 +19,10 @@ import java.util.stream.IntStream;
 
 /** What the state says, as objects for JSON reports: one key a field, with its unit. */
 public final class Reports {
+    /** Stands below what is shown of runs under bookings. */
+    public static final String AS_LAST_TOLD =
+            "runs under bookings are as their workers last told, which they do once a second";
+
     private static final double NS_PER_MS = 1e6;
     private static final int ZONES = 64;
     private static final int TOKEN_EPOCH_SHIFT = 56;
@@ -51,6 +55,10 @@ public final class Reports {
         map.put("scaleUpTokens", function.scaleUpTokens());
         map.put("labels", settings.labels());
         map.put("inFlight", function.inFlight());
+        if (function.bookings() != null) {
+            map.put("bookingsHeld", function.bookings().held());
+            map.put("bookingsRunning", function.bookings().running());
+        }
         map.put("queued", function.queued());
         map.put("sandboxesIdle", function.idle());
         map.put("sandboxesBusy", function.busy());
@@ -147,6 +155,10 @@ public final class Reports {
         map.put("worker", isPlaced ? invocation.worker() : null);
         map.put("placement", isPlaced ? invocation.kind().name() : null);
         map.put("cancelling", invocation.cancelling());
+        final InvocationInfo.Booking booking = invocation.booking();
+        map.put("booking", booking == null ? null : use(booking));
+        map.put("bookingRuns", booking == null ? null : booking.lastRun());
+        map.put("bookingEnding", booking == null ? null : booking.ending());
         map.put("priority", invocation.priority());
         map.put("ageMs", invocation.ageNs() / NS_PER_MS);
         map.put("placedMs", isPlaced ? invocation.placedNs() / NS_PER_MS : null);
@@ -159,11 +171,23 @@ public final class Reports {
         return map;
     }
 
+    /** What its worker last told of a booking: running, idle, or new while it has told nothing. */
+    public static String use(final InvocationInfo.Booking booking) {
+        if (booking.lastRun() == 0) {
+            return "new";
+        }
+        return booking.running() ? "running" : "idle";
+    }
+
     /** The counts of the state. */
     public static Map<String, Object> of(final CellStatus status) {
         final Map<String, Object> map = fields(status);
         map.remove("term");
         map.replace("rollingDigest", hex(status.rollingDigest()));
+        map.remove("bookings");
+        if (status.bookings() != null) {
+            map.put("bookings", fields(status.bookings()));
+        }
         map.remove("sessions");
         if (status.sessions() != null) {
             final Map<String, Object> sessions = fields(status.sessions());

@@ -154,6 +154,15 @@ public final class StatusTool {
                 state.get("warmPlacements"),
                 state.get("coldPlacements"),
                 state.get("queuedPlacements"));
+        if (state.get("bookings") instanceof Map<?, ?> bookings) {
+            out.printf(
+                    "bookings     held %s, running %s; runs completed %s, failed %s%n             %s%n",
+                    bookings.get("held"),
+                    bookings.get("running"),
+                    bookings.get("completed"),
+                    bookings.get("failed"),
+                    Reports.AS_LAST_TOLD);
+        }
         out.printf(
                 "sandboxes    idle %s, busy %s, starting %s, stopping %s, lost %s%n",
                 state.get("sandboxesIdle"),

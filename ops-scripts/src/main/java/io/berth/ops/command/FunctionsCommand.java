@@ -162,7 +162,12 @@ public final class FunctionsCommand {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
-            return show(Reports.of(cell.describeFunction(function.tenant(), function.name())));
+            final FunctionInfo found = cell.describeFunction(function.tenant(), function.name());
+            final Map<String, Object> report = show(Reports.of(found));
+            if (found.bookings() != null && found.bookings().held() > 0) {
+                out.println(Reports.AS_LAST_TOLD);
+            }
+            return report;
         }
     }
 

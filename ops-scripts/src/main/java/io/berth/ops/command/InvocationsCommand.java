@@ -119,13 +119,28 @@ public final class InvocationsCommand {
                     .column("WAITS FOR", one -> isPlaced(one) ? "-" : one.cause())
                     .column("WORKER", one -> isPlaced(one) ? one.worker() : "-")
                     .column("AGE MS", one -> isLost(one) ? "-" : one.ageNs() / 1_000_000)
-                    .column("DEADLINE IN MS", one -> one.remainingNs() / 1_000_000)
+                    .column(
+                            "DEADLINE IN MS",
+                            one -> one.booking() == null ? one.remainingNs() / 1_000_000 : "-")
+                    .column("BOOKING", one -> booking(one.booking()))
                     .print(out);
+            if (invocations.stream().anyMatch(one -> one.booking() != null)) {
+                out.println(Reports.AS_LAST_TOLD);
+            }
             if (invocations.stream().anyMatch(ListCommand::isLost)) {
                 out.println(
                         "LOST: its caller knows, its slot is counted until the time given; 'berth"
                                 + " workers forget WORKER' frees it where the machine is gone");
             }
+        }
+
+        private static String booking(final InvocationInfo.Booking booking) {
+            if (booking == null) {
+                return "-";
+            }
+            return Reports.use(booking)
+                    + (booking.lastRun() == 0 ? "" : ", run " + booking.lastRun())
+                    + (booking.ending() ? ", ending" : "");
         }
 
         private static boolean isLost(final InvocationInfo one) {

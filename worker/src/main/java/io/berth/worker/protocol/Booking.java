@@ -37,7 +37,6 @@ final class Booking extends Timed {
     // since the last BookingUse
     boolean isUntold;
     int runs;
-    int failures;
     long busyNs;
 
     /** Its place in the list of those that are not over. */
@@ -45,6 +44,10 @@ final class Booking extends Timed {
 
     Booking(final RunSlot slot) {
         this.slot = slot;
+    }
+
+    boolean isRunning() {
+        return slot.runningToken == token;
     }
 
     /** Whether its last word was given. */

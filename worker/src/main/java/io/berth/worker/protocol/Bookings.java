@@ -61,8 +61,11 @@ final class Bookings {
         final Booking booking = slot.booking;
         if (booking.token != run.token()) {
             beganFirst(nowNs, booking, run);
+        } else {
+            use.beganLater(booking);
         }
         booking.lastRun = run.sequence();
+        registration.counts.bookingsRunning++;
     }
 
     private void beganFirst(final long nowNs, final Booking booking, final RunDecoder run) {
@@ -74,6 +77,7 @@ final class Bookings {
         lookedNs = open.isEmpty() ? nowNs : lookedNs; // the clock may count from anywhere
         booking.openIndex = open.size();
         open.add(booking);
+        registration.counts.bookingsHeld++;
         use.add(booking);
         if (booking.recalledToken == booking.token) {
             recalls.set(booking, nowNs + booking.turnNs);
@@ -85,10 +89,9 @@ final class Bookings {
     /** The run under the booking of the slot has ended, and the slot is free of it. */
     void runEnded(final long nowNs, final Booking booking, final RunEnd end, final long ranNs) {
         booking.idleSinceNs = nowNs;
-        booking.runs++;
-        booking.failures += end == RunEnd.FAILED ? 1 : 0;
-        booking.busyNs += ranNs;
-        use.add(booking);
+        registration.counts.bookingsRunning--;
+        registration.counts.bookedRuns++;
+        use.ended(booking, end, ranNs);
         if (booking.state != Booking.State.OPEN) {
             lastWord(
                     booking,
@@ -119,6 +122,7 @@ final class Bookings {
             open.set(booking.openIndex, last);
             last.openIndex = booking.openIndex;
         }
+        registration.counts.bookingsHeld--;
         registration.wantsLeader &= !open.isEmpty();
         event(kind, booking.slot, booking.token, booking.lastRun);
     }

@@ -1,6 +1,8 @@
 package io.berth.worker.protocol;
 
+import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.BookingUseEncoder;
+import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import java.util.ArrayList;
 
@@ -20,11 +22,40 @@ final class UseSender {
     private boolean isRequested;
     private long sentNs;
 
+    // Sums of this incarnation: the next message makes up for one that is lost.
+    private long laterRuns;
+    private long completed;
+    private long failed;
+
     UseSender(final Registration registration) {
         this.registration = registration;
     }
 
-    /** It is new, or a run of it has ended. */
+    /** A new incarnation has run nothing. */
+    void reset() {
+        laterRuns = 0;
+        completed = 0;
+        failed = 0;
+    }
+
+    /** A run has begun that is not the first of its booking. */
+    void beganLater(final Booking booking) {
+        laterRuns++;
+        add(booking);
+    }
+
+    void ended(final Booking booking, final RunEnd end, final long ranNs) {
+        if (end == RunEnd.COMPLETED) {
+            completed++;
+        } else {
+            failed++;
+        }
+        booking.runs++;
+        booking.busyNs += ranNs;
+        add(booking);
+    }
+
+    /** The next message names it. */
     void add(final Booking booking) {
         if (!booking.isUntold) {
             booking.isUntold = true;
@@ -38,7 +69,9 @@ final class UseSender {
     }
 
     int poll(final long nowNs) {
-        if (!isRequested && (untold.isEmpty() || nowNs - sentNs < INTERVAL_NS)) {
+        // A worker that leaves may not have another second.
+        final boolean isTime = registration.draining || nowNs - sentNs >= INTERVAL_NS;
+        if (!isRequested && (untold.isEmpty() || !isTime)) {
             return 0;
         }
         int sent = 0;
@@ -59,6 +92,9 @@ final class UseSender {
                 message.wrapAndApplyHeader(registration.buffer, 0, registration.header)
                         .workerId(registration.workerId)
                         .registrationEpoch(registration.registrationEpoch)
+                        .laterRuns(laterRuns)
+                        .completed(completed)
+                        .failed(failed)
                         .bookingsCount(untold.size() - first);
         for (int i = first, size = untold.size(); i < size; i++) {
             final Booking booking = untold.get(i);
@@ -67,7 +103,8 @@ final class UseSender {
                     .token(booking.token)
                     .busyNs(booking.busyNs)
                     .runs(booking.runs)
-                    .failures(booking.failures);
+                    .lastRun(booking.lastRun)
+                    .running(booking.isRunning() ? BooleanType.TRUE : BooleanType.FALSE);
         }
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
         if (!registration.output.sendBookingUse(registration.buffer, length)) {
@@ -78,7 +115,6 @@ final class UseSender {
             booking.isUntold = false;
             booking.busyNs = 0;
             booking.runs = 0;
-            booking.failures = 0;
         }
         return true;
     }

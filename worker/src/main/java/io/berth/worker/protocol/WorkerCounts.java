@@ -13,6 +13,15 @@ public final class WorkerCounts {
     public long refused;
     public long revoked;
 
+    /** Slots that bookings hold now, from their first run to their last word. */
+    public long bookingsHeld;
+
+    /** Those in which a run goes on now. */
+    public long bookingsRunning;
+
+    /** Runs under bookings that have ended. They are in the other counts, too. */
+    public long bookedRuns;
+
     /** Payloads that the balancer did not certify. */
     public long badMac;
 

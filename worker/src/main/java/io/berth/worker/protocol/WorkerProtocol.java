@@ -588,6 +588,7 @@ public final class WorkerProtocol implements SandboxListener {
         registration.confirmDue = false;
         registration.counts.incarnations++;
         events.reset();
+        use.reset();
         registration.observer.onIncarnation(incarnation);
     }
 }

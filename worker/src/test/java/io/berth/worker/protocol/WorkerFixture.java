@@ -67,7 +67,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
 
     record Begun(long sandboxId, long token, long number) {}
 
-    record Use(long token, int runs, int failures, long busyNs) {}
+    record Use(long token, int runs, long lastRun, boolean running, long busyNs) {}
 
     final List<Hello> hellos = new ArrayList<>();
     final List<Event> events = new ArrayList<>();
@@ -77,6 +77,9 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
 
     /** A list for each BookingUse. */
     final List<List<Use>> uses = new ArrayList<>();
+
+    /** Of the newest BookingUse: later runs, completed, failed. */
+    List<Long> sums;
 
     final List<String> runtime = new ArrayList<>();
     final List<Begun> begun = new ArrayList<>();
@@ -332,13 +335,15 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
                     new BookingUseDecoder()
                             .wrapAndApplyHeader(message, 0, new MessageHeaderDecoder());
             assertEquals(epoch, use.registrationEpoch());
+            sums = List.of(use.laterRuns(), use.completed(), use.failed());
             final List<Use> told = new ArrayList<>();
             for (final BookingUseDecoder.BookingsDecoder booking : use.bookings()) {
                 told.add(
                         new Use(
                                 booking.token(),
                                 (int) booking.runs(),
-                                (int) booking.failures(),
+                                booking.lastRun(),
+                                booking.running() == BooleanType.TRUE,
                                 booking.busyNs()));
             }
             uses.add(told);

@@ -180,7 +180,7 @@ class WorkerRecallsTest extends BookedSlot {
         worker.uses.clear();
         run(1);
         worker.poll();
-        assertEquals(List.of(List.of(new WorkerFixture.Use(TOKEN, 0, 0, 0))), worker.uses);
+        assertEquals(List.of(List.of(new WorkerFixture.Use(TOKEN, 0, 1, true, 0))), worker.uses);
         worker.nowNs += 3 * MS;
         ended();
         run(2);
@@ -190,7 +190,8 @@ class WorkerRecallsTest extends BookedSlot {
         assertEquals(1, worker.uses.size());
         pass(100);
         assertEquals(2, worker.uses.size());
-        assertEquals(List.of(new WorkerFixture.Use(TOKEN, 2, 1, 7 * MS)), worker.uses.get(1));
+        assertEquals(
+                List.of(new WorkerFixture.Use(TOKEN, 2, 2, false, 7 * MS)), worker.uses.get(1));
         pass(3_000);
         assertEquals(2, worker.uses.size(), "nothing has run since");
     }

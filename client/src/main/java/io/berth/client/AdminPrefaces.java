@@ -1,0 +1,70 @@
+package io.berth.client;
+
+import io.berth.schemas.protocol.CellBookingsDecoder;
+import io.berth.schemas.protocol.FunctionBookingsDecoder;
+import io.berth.schemas.protocol.InvocationBookingsDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.wire.RecordFields;
+import java.util.HashMap;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+
+/** What a cell says of bookings before an answer, kept until that answer comes. */
+final class AdminPrefaces {
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
+    /** By function id. */
+    final Map<Long, FunctionInfo.Bookings> functions = new HashMap<>();
+
+    /** By invocation id. */
+    final Map<Long, InvocationInfo.Booking> invocations = new HashMap<>();
+
+    CellStatus.Bookings cell;
+
+    /** The question is answered. */
+    void clear() {
+        functions.clear();
+        invocations.clear();
+        cell = null;
+    }
+
+    /** Keeps the message, if it is a preface of the answer to this question. */
+    void take(
+            final int templateId,
+            final DirectBuffer buffer,
+            final int offset,
+            final long correlationId) {
+        switch (templateId) {
+            case CellBookingsDecoder.TEMPLATE_ID -> {
+                final CellBookingsDecoder message =
+                        new CellBookingsDecoder().wrapAndApplyHeader(buffer, offset, header);
+                if (message.correlationId() == correlationId) {
+                    cell = RecordFields.read(CellStatus.Bookings.class, message);
+                }
+            }
+            case FunctionBookingsDecoder.TEMPLATE_ID -> {
+                final FunctionBookingsDecoder message =
+                        new FunctionBookingsDecoder().wrapAndApplyHeader(buffer, offset, header);
+                if (message.correlationId() == correlationId) {
+                    message.functions().forEach(this::take);
+                }
+            }
+            case InvocationBookingsDecoder.TEMPLATE_ID -> {
+                final InvocationBookingsDecoder message =
+                        new InvocationBookingsDecoder().wrapAndApplyHeader(buffer, offset, header);
+                if (message.correlationId() == correlationId) {
+                    message.bookings().forEach(this::take);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void take(final FunctionBookingsDecoder.FunctionsDecoder one) {
+        functions.put(one.functionId(), RecordFields.read(FunctionInfo.Bookings.class, one));
+    }
+
+    private void take(final InvocationBookingsDecoder.BookingsDecoder one) {
+        invocations.put(one.invocationId(), RecordFields.read(InvocationInfo.Booking.class, one));
+    }
+}

@@ -1,0 +1,74 @@
+package io.berth.placement;
+
+import io.berth.placement.OperatorPages.FunctionDescription;
+import io.berth.placement.OperatorPages.FunctionPage;
+import io.berth.placement.OperatorPages.InvocationDescription;
+import io.berth.placement.OperatorPages.InvocationPage;
+import io.berth.placement.state.CellIds;
+import io.berth.placement.state.CellTable;
+import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.InvocationTable;
+import io.berth.placement.state.PlacementState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What operators are shown of bookings (rules 46 and 50). Below feature level 2 each preface is
+ * null.
+ */
+final class BookingQueries {
+    private final PlacementCore core;
+    private final PlacementState state;
+
+    BookingQueries(final PlacementCore core) {
+        this.core = core;
+        this.state = core.state;
+    }
+
+    Preface.OfStatus ofCell() {
+        if (!state.level.isAtLeast(2)) {
+            return null;
+        }
+        return new Preface.OfStatus(
+                state.openBookings.granted(),
+                state.openBookings.running(),
+                state.cell.get(CellTable.LATER_RUNS),
+                state.cell.get(CellTable.BOOKED_COMPLETED),
+                state.cell.get(CellTable.BOOKED_FAILED));
+    }
+
+    Preface.OfFunctions of(final FunctionPage page) {
+        if (!state.level.isAtLeast(2)) {
+            return null;
+        }
+        final List<Preface.FunctionBookings> shown = new ArrayList<>();
+        for (final FunctionDescription one : page.items) {
+            final int function = CellIds.index(one.functionId());
+            shown.add(
+                    new Preface.FunctionBookings(
+                            one.functionId(),
+                            state.functions.get(function, FunctionTable.BOOKED),
+                            state.functions.get(function, FunctionTable.BOOKED_RUNNING)));
+        }
+        return new Preface.OfFunctions(shown);
+    }
+
+    Preface.OfInvocations of(final InvocationPage page) {
+        if (!state.level.isAtLeast(2)) {
+            return null;
+        }
+        final List<Preface.Booking> shown = new ArrayList<>();
+        for (final InvocationDescription one : page.items) {
+            final int invocation = CellIds.index(one.invocationId());
+            if (core.bookings.isBooking(invocation)) {
+                shown.add(
+                        new Preface.Booking(
+                                one.invocationId(),
+                                state.invocations.get(invocation, InvocationTable.LAST_RUN),
+                                state.invocations.get(invocation, InvocationTable.RUNNING) == 1,
+                                core.bookings.isToEnd(invocation)));
+            }
+        }
+        return new Preface.OfInvocations(shown);
+    }
+}

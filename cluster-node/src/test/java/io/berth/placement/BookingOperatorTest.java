@@ -1,0 +1,114 @@
+package io.berth.placement;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.placement.OperatorRequests.DescribeFunction;
+import io.berth.placement.OperatorRequests.ListInvocations;
+import io.berth.placement.OperatorRequests.QueryStatus;
+import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.WorkerRequests.BookingUse;
+import io.berth.schemas.protocol.WorkerEventKind;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What operators see of bookings, and what their commands do to them. */
+class BookingOperatorTest {
+    private final Cell cell = Cell.started();
+    private final long function = cell.function("f");
+    private final Cell.Worker worker = cell.worker("w1", 1, 16_384);
+    private final Cell.Client client = cell.client(cell.newSession(), 128);
+    private int nextSlot;
+
+    private Said book(final long functionId) {
+        worker.use();
+        client.invoke(nextSlot++, 1, functionId, Cell.MAY_WAIT | Cell.MAY_BOOK);
+        worker.startLast();
+        return cell.out.last("placed");
+    }
+
+    private void send(final IngressMessage message) {
+        cell.machine.receive(cell.nowNs, message);
+        cell.check();
+    }
+
+    /** So many runs have begun under the only booking that was used. */
+    private void tell(final Said placed, final long runs, final boolean isRunning) {
+        final BookingUse use =
+                Messages.message(BookingUse.class, worker.session, worker.id, worker.epoch);
+        use.laterRuns = runs - 1;
+        use.completed = isRunning ? runs - 1 : runs;
+        use.add(placed.longArg(6), placed.longArg(5), 0, 0, runs).running = isRunning;
+        send(use);
+    }
+
+    private Object preface(final IngressMessage question, final String answer) {
+        send(question);
+        final Object[] fields = cell.out.last(answer).args();
+        return fields[fields.length - 1];
+    }
+
+    private Preface.FunctionBookings described() {
+        return ((Preface.OfFunctions)
+                        preface(new DescribeFunction(Cell.ADMIN, 1, "acme", "f"), "functionPage"))
+                .functions()
+                .get(0);
+    }
+
+    private void restart() {
+        cell.machine = Snapshots.load(Snapshots.save(cell.machine), cell.out.asOutput());
+        cell.check();
+    }
+
+    // ---- held and running
+
+    @Test
+    void shouldTellHeldFromRunning() {
+        final Said used = book(function);
+        final Said untold = book(function);
+        tell(used, 7, true);
+        restart();
+
+        assertEquals(new Preface.FunctionBookings(function, 2, 1), described());
+        assertEquals(
+                new Preface.OfStatus(2, 1, 6, 6, 0),
+                preface(new QueryStatus(Cell.ADMIN, 1), "statusReply"));
+        assertEquals(
+                new Preface.OfInvocations(
+                        List.of(
+                                new Preface.Booking(used.longArg(4), 7, true, false),
+                                new Preface.Booking(untold.longArg(4), 0, false, false))),
+                preface(new ListInvocations(Cell.ADMIN, 1, 0), "invocationPage"));
+
+        worker.bookingOver(WorkerEventKind.BOOKING_ENDED, used, 7);
+        assertEquals(1, cell.machine.bookingsHeld());
+        assertEquals(0, cell.machine.bookingsRunning());
+    }
+
+    @Test
+    void shouldCountEachRunOnceThoughItIsToldTwiceOrItsSandboxIsGone() {
+        final Said placed = book(function);
+        tell(placed, 400, false);
+        restart();
+        tell(placed, 400, false);
+        worker.bookingOverAndStopped(placed);
+        tell(placed, 1_000, false);
+
+        final OperatorMessages.Status status = cell.machine.core.operators.status(0, 0);
+        assertEquals(1_000, status.completed());
+        assertEquals(1, status.coldPlacements());
+        assertEquals(999, status.warmPlacements());
+        assertEquals(1_000, cell.machine.bookedRuns());
+    }
+
+    @Test
+    void shouldCountEachRunBeyondTheProvisionedSandboxesAsASpillOver() {
+        final Said within = book(function);
+        cell.function(FunctionMaker.of("acme", "f").provisioned(1).settings());
+        final Said beyond = book(function);
+        tell(beyond, 4, false);
+        worker.bookingOver(WorkerEventKind.BOOKING_ENDED, beyond, 10);
+        worker.bookingOver(WorkerEventKind.BOOKING_ENDED, within, 50);
+
+        assertEquals(10, cell.machine.core.functionService.describe(0).spillOvers());
+    }
+}
