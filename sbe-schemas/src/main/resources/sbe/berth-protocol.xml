@@ -161,6 +161,11 @@
       <validValue name="HISTOGRAM" description="windows from the idle times of its function (Shahrad et al., ATC 2020)">1</validValue>
       <validValue name="GREEDY_DUAL" description="until memory is short (Fuerst and Sharma, ASPLOS 2021)">2</validValue>
     </enum>
+    <enum name="BookingMode" encodingType="uint8" description="Whether placements of a function may be bookings">
+      <validValue name="AUTO" description="if its time limit is at most 60 s">0</validValue>
+      <validValue name="ON" description="whatever its time limit">1</validValue>
+      <validValue name="OFF" description="never">2</validValue>
+    </enum>
     <enum name="KeyFinding" encodingType="uint8" description="Whether the leader certifies with a key that a worker has">
       <validValue name="SAME" description="it has that key">0</validValue>
       <validValue name="MISSING" description="the leader has no key for the worker">1</validValue>
@@ -713,6 +718,12 @@
   <sbe:message name="DescribeCellEpoch" id="122" description="Asks for the cell epoch and for what speaks against it">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
   </sbe:message>
+  <sbe:message name="SetBookings" id="126" sinceVersion="2" description="Sets whether a function gets bookings; answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="mode" id="2" type="BookingMode" description="AUTO in a new function"/>
+    <data name="tenant" id="3" type="varString" description="name of the tenant"/>
+    <data name="name" id="4" type="varString" description="name of the function"/>
+  </sbe:message>
 
   <!-- balancer to operator: 101 to 119 -->
   <sbe:message name="SetStoragePolicy" id="124" sinceVersion="2" description="Sets when snapshots are taken and what of the log is kept; also the first record of a snapshot where that is not the default">
@@ -933,6 +944,8 @@
       <field name="functionId" id="4" type="uint64" description="function id"/>
       <field name="held" id="5" type="uint32" description="slots that bookings hold"/>
       <field name="running" id="6" type="uint32" description="those in which a run went on when their workers last told"/>
+      <field name="mode" id="7" type="BookingMode" description="as in SetBookings"/>
+      <field name="allowed" id="8" type="BooleanType" description="TRUE: mode and time limit allow bookings"/>
     </group>
   </sbe:message>
   <sbe:message name="InvocationBookings" id="114" sinceVersion="2" description="Before an InvocationPage: which of its invocations are bookings; not numbered, so that who does not know it misses nothing">

@@ -418,6 +418,12 @@
   <sbe:message name="Level" id="17" sinceVersion="2" description="Feature level of the cell; not there at level 1">
     <field name="featureLevel" id="1" type="int32" description="from 2"/>
   </sbe:message>
+  <sbe:message name="BookingFunctions" id="18" sinceVersion="2" description="What the records of functions lack">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the function"/>
+      <field name="bookingMode" id="3" type="int32" description="as BookingMode"/>
+    </group>
+  </sbe:message>
   <sbe:message name="BookingWorkers" id="19" sinceVersion="2" description="What the records of workers lack: those that take bookings">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the worker"/>

@@ -5,6 +5,7 @@ import static io.berth.client.AdminNames.checkNewName;
 
 import io.berth.config.JdkAccess;
 import io.berth.schemas.protocol.AdminResultDecoder;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelInvocationEncoder;
 import io.berth.schemas.protocol.CellEpochReplyDecoder;
@@ -32,6 +33,7 @@ import io.berth.schemas.protocol.QueryStatusEncoder;
 import io.berth.schemas.protocol.RaiseCellEpochEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RestoreZoneEncoder;
+import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetFeatureLevelEncoder;
 import io.berth.schemas.protocol.SetPolicyEncoder;
 import io.berth.schemas.protocol.SetStoragePolicyEncoder;
@@ -59,6 +61,8 @@ public final class AdminClient implements AutoCloseable {
     private static final int DEFAULT_TENANT_QUEUE = 100_000;
     private static final int MAX_CELL_EPOCH = 127;
     private static final int MAX_ZONE = 63;
+    private static final AdminReply UNSUPPORTED =
+            new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
 
     private final AdminAnswers answers = new AdminAnswers();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(1024);
@@ -123,6 +127,30 @@ public final class AdminClient implements AutoCloseable {
         final CreateFunctionEncoder message = new CreateFunctionEncoder();
         RecordFields.write(settings, message.wrapAndApplyHeader(buffer, 0, header));
         return command("create function", message.encodedLength());
+    }
+
+    /**
+     * Sets whether a function gets bookings, and ends those that it may not have. It makes no new
+     * version, and {@link #createFunction} leaves it as it is. UNSUPPORTED_VERSION: the cell is
+     * below feature level 2.
+     */
+    public AdminReply setBookings(final String tenant, final String name, final BookingMode mode) {
+        checkName("tenant", tenant);
+        checkName("function name", name);
+        if (mode.value() > BookingMode.OFF.value()) {
+            throw new IllegalArgumentException("mode must be AUTO, ON or OFF: " + mode);
+        }
+        if (!knowsBookings()) {
+            return UNSUPPORTED;
+        }
+        final SetBookingsEncoder message = new SetBookingsEncoder();
+        message.wrapAndApplyHeader(buffer, 0, header).mode(mode).tenant(tenant).name(name);
+        return command("set bookings", message.encodedLength());
+    }
+
+    /** Whether the cell has feature level 2. Below, it answers no question about bookings. */
+    public boolean knowsBookings() {
+        return policy().storage() != null;
     }
 
     /** Deletes a function. */

@@ -1,5 +1,7 @@
 package io.berth.client;
 
+import io.berth.schemas.protocol.BookingMode;
+
 /**
  * A function with its counts: slots held, waiting, and its sandboxes by state.
  *
@@ -28,11 +30,13 @@ public record FunctionInfo(
     /**
      * The bookings of a function.
      *
+     * @param mode what {@link AdminClient#setBookings} sets.
+     * @param allowed whether mode and time limit allow bookings.
      * @param held slots that they hold; these are part of {@code inFlight} and {@code busy}.
      * @param running those in which a run went on when their workers last told, as they do once a
      *     second.
      */
-    public record Bookings(int held, int running) {}
+    public record Bookings(BookingMode mode, boolean allowed, int held, int running) {}
 
     /** One whose last start did not fail. */
     public FunctionInfo(

@@ -15,6 +15,7 @@ import io.berth.schemas.protocol.ListInvocationsDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RaiseCellEpochDecoder;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
@@ -171,6 +172,7 @@ public final class IngressAdapter {
         return templateId >= InitialiseCellDecoder.TEMPLATE_ID
                         && templateId <= ListInvocationsDecoder.TEMPLATE_ID
                 || templateId == ForgetWorkerDecoder.TEMPLATE_ID
+                || templateId == SetBookingsDecoder.TEMPLATE_ID
                 || templateId == RaiseCellEpochDecoder.TEMPLATE_ID
                 || templateId == DescribeCellEpochDecoder.TEMPLATE_ID;
     }

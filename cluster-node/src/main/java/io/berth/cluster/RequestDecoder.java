@@ -28,6 +28,7 @@ import io.berth.placement.OperatorRequests.MarkDigest;
 import io.berth.placement.OperatorRequests.QueryStatus;
 import io.berth.placement.OperatorRequests.RaiseCellEpoch;
 import io.berth.placement.OperatorRequests.RestoreZone;
+import io.berth.placement.OperatorRequests.SetBookings;
 import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.OperatorRequests.UndrainWorker;
@@ -45,6 +46,7 @@ import io.berth.placement.WorkerRequests.WorkerResync;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PolicySettings;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.BookingUseDecoder;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelDecoder;
@@ -78,6 +80,7 @@ import io.berth.schemas.protocol.ResolveFunctionDecoder;
 import io.berth.schemas.protocol.RestoreZoneDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
+import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
 import io.berth.schemas.protocol.StartProblemDecoder;
@@ -190,6 +193,7 @@ final class RequestDecoder {
             case ListInvocationsDecoder.TEMPLATE_ID -> read(of(new ListInvocationsDecoder()));
             case RaiseCellEpochDecoder.TEMPLATE_ID -> read(of(new RaiseCellEpochDecoder()));
             case DescribeCellEpochDecoder.TEMPLATE_ID -> read(of(new DescribeCellEpochDecoder()));
+            case SetBookingsDecoder.TEMPLATE_ID -> read(of(new SetBookingsDecoder()));
             default -> null;
         };
     }
@@ -544,5 +548,15 @@ final class RequestDecoder {
 
     private ListInvocations read(final ListInvocationsDecoder m) {
         return new ListInvocations(session, m.correlationId(), m.cursor());
+    }
+
+    private SetBookings read(final SetBookingsDecoder m) {
+        isSound = m.mode().value() <= BookingMode.OFF.value();
+        return new SetBookings(
+                session,
+                m.correlationId(),
+                text(m.getTenant(scratch, 0, scratch.length)),
+                text(m.getName(scratch, 0, scratch.length)),
+                m.mode());
     }
 }

@@ -47,6 +47,8 @@ final class BookingQueries {
             shown.add(
                     new Preface.FunctionBookings(
                             one.functionId(),
+                            core.bookings.mode(function),
+                            core.bookings.areAllowed(function),
                             state.functions.get(function, FunctionTable.BOOKED),
                             state.functions.get(function, FunctionTable.BOOKED_RUNNING)));
         }

@@ -13,6 +13,7 @@ import io.berth.placement.state.OpenBookings;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.InvocationState;
 
 /**
@@ -27,7 +28,7 @@ final class Bookings {
     /** Last run number of a booking whose worker was lost. */
     static final long NOT_KNOWN = -1;
 
-    /** Functions with a longer time limit get none: a recall may take so long. */
+    /** Functions with a longer time limit get none by default: a recall may take so long. */
     private static final long MAX_TIMEOUT_NS = 60_000_000_000L;
 
     private final PlacementCore core;
@@ -58,21 +59,33 @@ final class Bookings {
         return holder != NONE && isBooking(holder);
     }
 
+    BookingMode mode(final int function) {
+        return BookingMode.get((short) state.functions.get(function, FunctionTable.BOOKING_MODE));
+    }
+
+    /** Whether the settings of the function allow bookings. */
+    boolean areAllowed(final int function) {
+        final BookingMode mode = mode(function);
+        return mode == BookingMode.AUTO
+                ? state.functions.get(function, FunctionTable.TIMEOUT_NS) <= MAX_TIMEOUT_NS
+                : mode == BookingMode.ON;
+    }
+
     /**
      * Marks a placement on the sandbox whose Invoke says mayBook, if it may be a booking.
      *
      * @return whether it is one.
      */
     boolean book(final int invocation, final int sandbox) {
+        final int function = invocations.get(invocation, InvocationTable.FUNCTION);
         final boolean isBooking =
-                sandboxes.get(sandbox, SandboxTable.TIMEOUT_NS) <= MAX_TIMEOUT_NS
+                areAllowed(function)
                         && workers.get(
                                         sandboxes.get(sandbox, SandboxTable.WORKER),
                                         WorkerTable.TAKES_BOOKINGS)
                                 == 1;
         if (isBooking) {
             invocations.set(invocation, InvocationTable.BOOKING, InvocationTable.UNHEARD);
-            final int function = invocations.get(invocation, InvocationTable.FUNCTION);
             invocations.set(
                     invocation,
                     InvocationTable.SPILLED,

@@ -156,7 +156,7 @@ final class FunctionService {
             write(function, settings);
             stopFormer(function);
         }
-        core.recalls.endFormer(function);
+        core.recalls.endUnwanted(function);
         core.scheduler.settingsChanged(function);
         core.scheduler.tenantSlotFreed(functions.get(function, FunctionTable.TENANT));
     }
@@ -260,7 +260,7 @@ final class FunctionService {
                         functions.get(function, FunctionTable.NAME)));
         core.limits.beforeDelete(function);
         functions.set(function, FunctionTable.DELETED, 1);
-        core.recalls.endFormer(function);
+        core.recalls.endUnwanted(function);
         core.scheduler.settingsChanged(function);
         core.workerDrains.replaced(function);
         core.scheduler.tenantSlotFreed(functions.get(function, FunctionTable.TENANT));

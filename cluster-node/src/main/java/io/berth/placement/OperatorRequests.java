@@ -6,6 +6,7 @@ import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.SettingsColumns;
 import io.berth.placement.state.StateDigest;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 
 /** What operators say to the state machine. */
@@ -32,6 +33,20 @@ public final class OperatorRequests {
             add(log.digest, settings);
             if (!log.core.epochs.refuses(sessionId, correlationId)) {
                 log.core.operators.createFunction(sessionId, correlationId, settings);
+            }
+        }
+    }
+
+    /** Sets whether a function gets bookings (rule 44). */
+    public record SetBookings(
+            long sessionId, long correlationId, String tenant, String name, BookingMode mode)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(66, timestampNs).add(sessionId).add(correlationId).add(tenant).add(name);
+            log.digest.add(mode == null ? -1 : mode.value());
+            if (!log.core.epochs.refuses(sessionId, correlationId)) {
+                log.core.operators.setBookings(sessionId, correlationId, tenant, name, mode);
             }
         }
     }

@@ -20,6 +20,7 @@ import io.berth.placement.state.RecordTable;
 import io.berth.placement.state.SettingsRanges;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
@@ -129,6 +130,34 @@ final class Operators {
                 state.functionId(function),
                 state.functions.get(function, FunctionTable.VERSION),
                 RejectReason.NONE);
+    }
+
+    void setBookings(
+            final long sessionId,
+            final long correlationId,
+            final String tenant,
+            final String name,
+            final BookingMode mode) {
+        if (isRefused(sessionId, correlationId)) {
+            return;
+        }
+        final int function = core.functionService.find(tenant, name);
+        if (!state.level.isAtLeast(2)) {
+            answer(sessionId, correlationId, 0, 0, RejectReason.UNSUPPORTED_VERSION);
+        } else if (mode == null || mode.value() > BookingMode.OFF.value()) {
+            answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
+        } else if (function == NONE) {
+            answer(sessionId, correlationId, 0, 0, RejectReason.UNKNOWN_FUNCTION);
+        } else {
+            state.functions.set(function, FunctionTable.BOOKING_MODE, mode.value());
+            core.recalls.endUnwanted(function);
+            answer(
+                    sessionId,
+                    correlationId,
+                    state.functionId(function),
+                    state.functions.get(function, FunctionTable.VERSION),
+                    RejectReason.NONE);
+        }
     }
 
     void deleteFunction(

@@ -1,6 +1,7 @@
 package io.berth.placement;
 
 import io.berth.placement.state.StateDigest;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.CellBookingsEncoder;
 import io.berth.schemas.protocol.FunctionBookingsEncoder;
 import io.berth.schemas.protocol.InvocationBookingsEncoder;
@@ -45,14 +46,16 @@ public interface Preface {
     }
 
     /** The bookings of one function. */
-    record FunctionBookings(long functionId, int held, int running) {}
+    record FunctionBookings(
+            long functionId, BookingMode mode, boolean allowed, int held, int running) {}
 
     /** The bookings of each function of a page. */
     record OfFunctions(List<FunctionBookings> functions) implements Preface {
         @Override
         public void digest(final StateDigest digest) {
             for (final FunctionBookings one : functions) {
-                digest.add(one.functionId).add(one.held).add(one.running);
+                digest.add(one.functionId).add(one.mode.value()).add(one.allowed);
+                digest.add(one.held).add(one.running);
             }
         }
 

@@ -527,7 +527,7 @@ final class QueueScheduler {
 
     void onFunctionTimer(final int function) {
         core.functionService.stopFormer(function);
-        core.recalls.endFormer(function);
+        core.recalls.endUnwanted(function);
         mark(function);
     }
 

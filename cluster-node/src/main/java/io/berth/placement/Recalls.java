@@ -481,11 +481,15 @@ final class Recalls {
 
     // ---- for good
 
-    /** Ends bookings of a function that is deleted, switched off or has a new version. */
-    void endFormer(final int ofFunction) {
+    /**
+     * Ends bookings of a function that is deleted, switched off, is to have none or has a new
+     * version.
+     */
+    void endUnwanted(final int ofFunction) {
         final boolean isOff =
                 functions.get(ofFunction, FunctionTable.DELETED) == 1
-                        || core.limits.isDisabled(ofFunction);
+                        || core.limits.isDisabled(ofFunction)
+                        || !core.bookings.areAllowed(ofFunction);
         int booking = open.ofFunction.first(ofFunction);
         while (booking != NONE && core.steps.areLeft()) {
             if (!isOff

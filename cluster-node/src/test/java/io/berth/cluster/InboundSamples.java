@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.BookingUseEncoder;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelEncoder;
@@ -32,6 +33,7 @@ import io.berth.schemas.protocol.ResolveFunctionEncoder;
 import io.berth.schemas.protocol.RestoreZoneEncoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
+import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetPolicyEncoder;
 import io.berth.schemas.protocol.SetTenantEncoder;
 import io.berth.schemas.protocol.StartProblemEncoder;
@@ -219,6 +221,15 @@ final class InboundSamples {
 
     private static void bookings(final Map<String, byte[]> samples) {
         samples.put("bookingUse", bytes(bookingUse()));
+        samples.put(
+                "setBookings",
+                bytes(
+                        new SetBookingsEncoder()
+                                .wrapAndApplyHeader(buffer(), 0, HEADER)
+                                .correlationId(1)
+                                .mode(BookingMode.OFF)
+                                .tenant("t")
+                                .name("f")));
     }
 
     private static BookingUseEncoder bookingUse() {

@@ -1,13 +1,19 @@
 package io.berth.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.OperatorRequests.DescribeFunction;
 import io.berth.placement.OperatorRequests.ListInvocations;
 import io.berth.placement.OperatorRequests.QueryStatus;
+import io.berth.placement.OperatorRequests.SetBookings;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.WorkerRequests.BookingUse;
+import io.berth.schemas.protocol.BookingMode;
+import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.wire.BookingMark;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +74,8 @@ class BookingOperatorTest {
         tell(used, 7, true);
         restart();
 
-        assertEquals(new Preface.FunctionBookings(function, 2, 1), described());
+        assertEquals(
+                new Preface.FunctionBookings(function, BookingMode.AUTO, true, 2, 1), described());
         assertEquals(
                 new Preface.OfStatus(2, 1, 6, 6, 0),
                 preface(new QueryStatus(Cell.ADMIN, 1), "statusReply"));
@@ -110,5 +117,56 @@ class BookingOperatorTest {
         worker.bookingOver(WorkerEventKind.BOOKING_ENDED, within, 50);
 
         assertEquals(10, cell.machine.core.functionService.describe(0).spillOvers());
+    }
+
+    // ---- the setting of a function
+
+    private Object set(final String name, final BookingMode mode) {
+        send(new SetBookings(Cell.ADMIN, 1, "acme", name, mode));
+        return cell.out.last("adminResult").args()[4];
+    }
+
+    /** Tokens whose workers were told to end them. */
+    private List<Long> revoked() {
+        return cell.out.all("revokeToken").stream().map(one -> one.longArg(6)).distinct().toList();
+    }
+
+    @Test
+    void shouldEndAllBookingsOfAFunctionThatIsToHaveNoneAndKeepItsVersion() {
+        for (int i = 0; i < 100; i++) {
+            book(function);
+        }
+        final Said last = cell.out.last("placed");
+
+        assertEquals(RejectReason.NONE, set("f", BookingMode.OFF));
+        assertEquals(1, cell.out.last("adminResult").longArg(3));
+        assertTrue(revoked().size() < 100, "an entry is bounded");
+        restart();
+        cell.pass(100);
+        assertEquals(100, revoked().size());
+
+        worker.bookingOver(WorkerEventKind.BOOKING_ENDED, last, 1);
+        client.invoke(nextSlot, 1, function, Cell.MAY_BOOK);
+        assertEquals(last.longArg(6), cell.out.last("placed").longArg(6), "the sandbox stays");
+        assertFalse(BookingMark.isBooking(cell.out.last("placed").longArg(13)));
+        assertEquals(
+                new Preface.FunctionBookings(function, BookingMode.OFF, false, 99, 0), described());
+    }
+
+    @Test
+    void shouldBookASlowFunctionOnlyWhileItIsSetSo() {
+        set("f", BookingMode.ON);
+        cell.function(FunctionMaker.named("f").timeoutMs(61_000).settings());
+        final Said placed = book(function);
+        assertTrue(BookingMark.isBooking(placed.longArg(13)));
+
+        set("f", BookingMode.AUTO);
+        assertEquals(List.of(placed.longArg(5)), revoked());
+    }
+
+    @Test
+    void shouldRefuseAnUnknownFunctionOrMode() {
+        assertEquals(RejectReason.UNKNOWN_FUNCTION, set("g", BookingMode.ON));
+        assertEquals(RejectReason.INVALID_ARGUMENT, set("f", BookingMode.SBE_UNKNOWN));
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.schemas.snapshot.BookingFunctionsEncoder;
 import io.berth.schemas.snapshot.FunctionEncoder;
 
 /** Functions, their settings, counts, queue and sandboxes. */
@@ -226,7 +227,13 @@ public final class FunctionTable extends RecordTable {
     public static final TextColumn CODE = ROW.text("code");
 
     static {
-        ROW.sinceLevel2(null);
+        ROW.sinceLevel2(new BookingFunctionsEncoder());
+    }
+
+    /** As BookingMode. */
+    public static final IntColumn BOOKING_MODE = ROW.bits("bookingMode", 2);
+
+    static {
         ROW.derived();
     }
 

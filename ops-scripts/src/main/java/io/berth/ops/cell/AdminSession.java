@@ -16,6 +16,7 @@ import io.berth.client.TenantInfo;
 import io.berth.client.WorkerInfo;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
@@ -57,6 +58,20 @@ public class AdminSession implements AutoCloseable {
                         "create function " + settings.tenant() + "/" + settings.name(),
                         () -> client.createFunction(known(settings)))
                 .version();
+    }
+
+    /** Sets whether a function gets bookings. */
+    public void setBookings(final String tenant, final String name, final BookingMode mode) {
+        order(
+                "set bookings of " + tenant + "/" + name,
+                () -> client.setBookings(tenant, name, mode));
+    }
+
+    /** Throws one line where the cell is below the feature level of bookings. */
+    public void checkBookings(final String option) {
+        if (!asking("ask for the policy", client::knowsBookings)) {
+            throw new CheckFailed(option + " needs feature level 2: see berth cluster status");
+        }
     }
 
     /** Deletes a function. */

@@ -56,6 +56,8 @@ public final class Reports {
         map.put("labels", settings.labels());
         map.put("inFlight", function.inFlight());
         if (function.bookings() != null) {
+            map.put("bookings", Choices.nameOf(function.bookings().mode()));
+            map.put("bookingsAllowed", function.bookings().allowed());
             map.put("bookingsHeld", function.bookings().held());
             map.put("bookingsRunning", function.bookings().running());
         }

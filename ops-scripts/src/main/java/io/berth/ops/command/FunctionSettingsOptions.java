@@ -2,6 +2,9 @@ package io.berth.ops.command;
 
 import io.berth.client.FunctionSettings;
 import io.berth.ops.UserError;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.output.Choices;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import io.berth.wire.LabelText;
@@ -88,6 +91,27 @@ final class FunctionSettingsOptions extends SettingOptions {
             description = "Most invocations that wait (new functions: 1000).")
     private Integer maxQueued;
 
+    @Option(
+            names = "--bookings",
+            paramLabel = "MODE",
+            description =
+                    "Whether clients may keep its slots from call to call: on, off, or auto: with a time limit of at most 60s (new functions: auto).")
+    private String bookings;
+
+    /** The mode that is given, or else this one. */
+    BookingMode bookings(final BookingMode otherwise) {
+        return bookings == null
+                ? otherwise
+                : Choices.find(BookingMode.class, bookings).orElseThrow();
+    }
+
+    /** Throws one line, before anything is changed, where the cell cannot take what is given. */
+    void checkLevel(final AdminSession cell) {
+        if (bookings != null) {
+            cell.checkBookings("--bookings");
+        }
+    }
+
     /** The settings with what is given in the place of theirs. */
     FunctionSettings laidOn(final FunctionSettings base) {
         return base.with(
@@ -113,6 +137,9 @@ final class FunctionSettingsOptions extends SettingOptions {
 
     /** Throws one line for what is out of range. */
     void check() {
+        Checks.check(
+                bookings == null || Choices.find(BookingMode.class, bookings).isPresent(),
+                "--bookings is " + Choices.either(BookingMode.class));
         Checks.check(memoryMb == null || memoryMb >= 1, "--memory starts at 1");
         Checks.check(
                 timeout == null || timeout.compareTo(SHORTEST) >= 0, "--timeout starts at 1ms");

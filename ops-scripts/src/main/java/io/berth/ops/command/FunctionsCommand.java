@@ -7,6 +7,7 @@ import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.output.TextTable;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import io.berth.wire.NameText;
@@ -58,7 +59,13 @@ public final class FunctionsCommand {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
-            return apply(cell, cell.findFunction(wanted.tenant(), wanted.name()), wanted, output);
+            settings.checkLevel(cell);
+            return apply(
+                    cell,
+                    cell.findFunction(wanted.tenant(), wanted.name()),
+                    wanted,
+                    settings.bookings(BookingMode.AUTO),
+                    output);
         }
     }
 
@@ -84,7 +91,13 @@ public final class FunctionsCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final FunctionInfo before = cell.describeFunction(function.tenant(), function.name());
-            return apply(cell, before, settings.laidOn(before.settings()), output);
+            settings.checkLevel(cell);
+            return apply(
+                    cell,
+                    before,
+                    settings.laidOn(before.settings()),
+                    settings.bookings(modeOf(before)),
+                    output);
         }
     }
 
@@ -197,9 +210,13 @@ public final class FunctionsCommand {
             final AdminSession cell,
             final FunctionInfo before,
             final FunctionSettings wanted,
+            final BookingMode bookings,
             final Output output) {
         final PrintStream out = output.out();
         final int version = cell.createFunction(wanted);
+        if (bookings != modeOf(before)) {
+            cell.setBookings(wanted.tenant(), wanted.name(), bookings);
+        }
         out.println(
                 "function " + wanted.tenant() + "/" + wanted.name() + " has version " + version);
         if (wanted.kind() == SandboxKind.HANDLER && CodeContent.in(wanted.code()).isEmpty()) {
@@ -214,5 +231,11 @@ public final class FunctionsCommand {
                     .forEach(out::println);
         }
         return after;
+    }
+
+    private static BookingMode modeOf(final FunctionInfo function) {
+        return function == null || function.bookings() == null
+                ? BookingMode.AUTO
+                : function.bookings().mode();
     }
 }

@@ -22,7 +22,9 @@ final class SettingChanges {
                     "maxQueued",
                     "provisionedRequested",
                     "scaleUpSize",
-                    "labels");
+                    "labels",
+                    "bookings",
+                    "bookingsAllowed");
 
     /** The same of a tenant. */
     static final List<String> TENANT = List.of("concurrencyLimit", "weight", "maxQueued");

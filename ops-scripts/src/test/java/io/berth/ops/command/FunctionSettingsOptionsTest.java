@@ -9,6 +9,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.ops.Output;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import java.io.ByteArrayOutputStream;
@@ -127,6 +128,7 @@ class FunctionSettingsOptionsTest {
                 cell,
                 info(STORED),
                 wanted,
+                BookingMode.AUTO,
                 new Output(new PrintStream(out, true, StandardCharsets.UTF_8), System.err));
 
         assertEquals(
