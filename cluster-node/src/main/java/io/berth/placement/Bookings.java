@@ -15,6 +15,7 @@ import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.InvocationState;
+import io.berth.wire.SplitMix;
 
 /**
  * Placements that last (rules 44, 46, 48): which ones do, what their workers tell of them, and
@@ -23,7 +24,10 @@ import io.berth.schemas.protocol.InvocationState;
  */
 final class Bookings {
     /** The most that a booking lasts. */
-    static final long DURATION_NS = 30_000_000_000L;
+    private static final long DURATION_NS = 30_000_000_000L;
+
+    /** Each lasts up to so much less, so that those granted together do not end together. */
+    private static final long SPREAD_NS = DURATION_NS / 5;
 
     /** Last run number of a booking whose worker was lost. */
     static final long NOT_KNOWN = -1;
@@ -45,6 +49,11 @@ final class Bookings {
         this.invocations = state.invocations;
         this.sandboxes = state.sandboxes;
         this.workers = state.workers;
+    }
+
+    /** The most that the booking with this token lasts. */
+    static long durationNs(final long token) {
+        return DURATION_NS - (SplitMix.mix(token) >>> 1) % SPREAD_NS;
     }
 
     boolean isBooking(final int invocation) {

@@ -43,7 +43,7 @@ final class CellPolicy {
         apply(policy);
         core.roundRobin.afterPolicy();
         core.scheduler.capacityFreed();
-        state.cell.set(CellTable.POLICY_CURSOR, 0);
+        sweep();
     }
 
     /** Takes a policy in: from here on every decision is by it. */
@@ -53,6 +53,11 @@ final class CellPolicy {
     }
 
     // ---- queues, a bounded number in each step
+
+    /** Has the queue and the bookings of every function looked at. */
+    void sweep() {
+        state.cell.set(CellTable.POLICY_CURSOR, 0);
+    }
 
     boolean hasWork() {
         return state.cell.get(CellTable.POLICY_CURSOR) != NONE;
@@ -66,6 +71,7 @@ final class CellPolicy {
         final FunctionTable functions = state.functions;
         for (int i = 0; i < MAX_FUNCTIONS && function < functions.highWater(); i++, function++) {
             if (functions.isLive(function)) {
+                core.recalls.endUnwanted(function);
                 core.scheduler.mark(function);
             }
         }

@@ -94,6 +94,25 @@ final class ConcurrencyLimits {
         return unreservedLimit(tenant) - unreservedInFlight(tenant);
     }
 
+    // ---- lowered limits (rule 53)
+
+    /**
+     * Whether more slots are held than its reservation allows, or the pool that it shares, even
+     * without the bookings that are ending. Reservations and pool add up to the limit of the
+     * tenant.
+     */
+    boolean isExceeded(final int function) {
+        return isReserved(function)
+                ? ofFunction(function) + functions.get(function, FunctionTable.ENDING) < 0
+                : isPoolExceeded(functions.get(function, FunctionTable.TENANT));
+    }
+
+    /** The same of what the tenant has not reserved. */
+    boolean isPoolExceeded(final int tenant) {
+        return unreservedInFlight(tenant) - tenants.get(tenant, TenantTable.UNRESERVED_ENDING)
+                > unreservedLimit(tenant);
+    }
+
     // ---- what is told of a limit
 
     /**
@@ -156,8 +175,7 @@ final class ConcurrencyLimits {
      * @return whether the function has slots of its own; a deleted one has none.
      */
     boolean isReserved(final int function) {
-        return functions.get(function, FunctionTable.DELETED) == 0
-                && functions.get(function, FunctionTable.RESERVED_CONCURRENCY) != NONE_RESERVED;
+        return functions.isReserved(function);
     }
 
     /**
@@ -229,6 +247,10 @@ final class ConcurrencyLimits {
                     tenant,
                     TenantTable.RESERVED_IN_FLIGHT,
                     sign * functions.get(function, FunctionTable.IN_FLIGHT));
+            tenants.add(
+                    tenant,
+                    TenantTable.UNRESERVED_ENDING,
+                    -sign * functions.get(function, FunctionTable.ENDING));
         }
     }
 

@@ -69,6 +69,7 @@ final class FunctionService {
         tenants.set(tenant, TenantTable.CONCURRENCY_LIMIT, concurrencyLimit);
         core.roundRobin.setWeight(tenant, weight);
         tenants.set(tenant, TenantTable.MAX_QUEUED, maxQueued);
+        core.recalls.poolChanged(tenant);
         core.scheduler.tenantSlotFreed(tenant);
     }
 
@@ -157,6 +158,7 @@ final class FunctionService {
             stopFormer(function);
         }
         core.recalls.endUnwanted(function);
+        core.recalls.poolChanged(functions.get(function, FunctionTable.TENANT));
         core.scheduler.settingsChanged(function);
         core.scheduler.tenantSlotFreed(functions.get(function, FunctionTable.TENANT));
     }

@@ -491,17 +491,29 @@ final class Recalls {
                         || core.limits.isDisabled(ofFunction)
                         || !core.bookings.areAllowed(ofFunction);
         int booking = open.ofFunction.first(ofFunction);
-        while (booking != NONE && core.steps.areLeft()) {
+        while (booking != NONE) {
             if (!isOff
+                    && !core.limits.isExceeded(ofFunction)
                     && !core.sandboxes.isFormer(
                             invocations.get(booking, InvocationTable.SANDBOX))) {
+                return;
+            }
+            if (!core.steps.areLeft()) {
+                core.scheduler.wakeAt(ofFunction, state.nowNs() + 1);
                 return;
             }
             core.invocations.revoke(booking);
             booking = open.ofFunction.first(ofFunction);
         }
-        if (booking != NONE) {
-            core.scheduler.wakeAt(ofFunction, state.nowNs() + 1);
+    }
+
+    /**
+     * What the tenant has not reserved may be less than before: any of its functions may hold too
+     * much.
+     */
+    void poolChanged(final int tenant) {
+        if (!open.ofTenant.isEmpty(tenant) && core.limits.isPoolExceeded(tenant)) {
+            core.cellPolicy.sweep();
         }
     }
 

@@ -38,7 +38,6 @@ final class ResponseCache {
      */
     private static final int MAX_POSITION_STEPS = 64;
 
-    private static final long BOOKING = BookingMark.of(Bookings.DURATION_NS);
     private static final int HALF = 32;
     private static final int CAUSE_SHIFT = 8;
     private static final int REASON_MASK = 0xFF;
@@ -225,7 +224,7 @@ final class ResponseCache {
         placed.timeoutNs = state.sandboxes.get(sandbox, SandboxTable.TIMEOUT_NS);
         placed.payloadLength =
                 core.bookings.isBooking(invocation)
-                        ? BOOKING
+                        ? BookingMark.of(Bookings.durationNs(placed.token))
                         : invocations.get(invocation, InvocationTable.PAYLOAD_LENGTH);
         placed.cellEpoch = state.cellEpoch();
         placed.kind = PlacementKind.get((short) invocations.get(invocation, InvocationTable.KIND));

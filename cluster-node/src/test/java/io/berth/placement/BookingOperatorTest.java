@@ -15,6 +15,8 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.BookingMark;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** What operators see of bookings, and what their commands do to them. */
@@ -168,5 +170,61 @@ class BookingOperatorTest {
     void shouldRefuseAnUnknownFunctionOrMode() {
         assertEquals(RejectReason.UNKNOWN_FUNCTION, set("g", BookingMode.ON));
         assertEquals(RejectReason.INVALID_ARGUMENT, set("f", BookingMode.SBE_UNKNOWN));
+    }
+
+    // ---- lowered limits
+
+    @Test
+    void shouldEndTheOldestBookingsAboveALoweredLimitOfTheFunctionAndNoMore() {
+        final Said first = book(function);
+        final Said second = book(function);
+        book(function);
+
+        cell.function(FunctionMaker.named("f").reserved(2).settings());
+        assertEquals(List.of(first.longArg(5)), revoked());
+        restart();
+        cell.function(FunctionMaker.named("f").reserved(1).settings());
+        assertEquals(List.of(first.longArg(5), second.longArg(5)), revoked());
+    }
+
+    @Test
+    void shouldEndTheBookingsAboveALoweredLimitOfTheTenantOverSeveralEntries() {
+        final long other = cell.function("g");
+        for (int i = 0; i < 100; i++) {
+            book(i % 2 == 0 ? function : other);
+        }
+
+        cell.tenantLimit("acme", 3);
+        assertTrue(revoked().size() < 97, "an entry is bounded");
+        restart();
+        cell.tenantLimit("acme", 3);
+        cell.pass(200);
+        assertEquals(97, revoked().size());
+    }
+
+    @Test
+    void shouldEndBookingsOfOthersWhereAReservationLeavesThemLess() {
+        worker.maxSandboxes = 128;
+        worker.hello(worker.session, 2, 16_384);
+        cell.tenantLimit("acme", 110);
+        book(cell.function(FunctionMaker.named("g").reserved(1).settings()));
+        final Said oldest = book(function);
+        for (int i = 0; i < 100; i++) {
+            book(function);
+        }
+
+        cell.function(FunctionMaker.named("g").reserved(10).settings());
+        assertEquals(List.of(oldest.longArg(5)), revoked());
+    }
+
+    // ---- duration
+
+    @Test
+    void shouldSpreadTheEndsOfBookingsThatAreGrantedTogether() {
+        final Set<Long> seconds = new TreeSet<>();
+        for (int i = 0; i < 64; i++) {
+            seconds.add(BookingMark.durationNs(book(function).longArg(13)) / (1_000 * Cell.MS));
+        }
+        assertEquals(Set.of(24L, 25L, 26L, 27L, 28L, 29L), seconds);
     }
 }

@@ -33,7 +33,7 @@ class BookingRulesTest {
         client.invoke(0, 1, function, MAY_WAIT | MAY_BOOK);
         worker.startLast();
         final Said placed = cell.out.last("placed");
-        assertEquals(BookingMark.of(30_000 * Cell.MS), lengthOf(placed));
+        assertEquals(BookingMark.of(Bookings.durationNs(placed.longArg(5))), lengthOf(placed));
         return placed;
     }
 

@@ -55,11 +55,14 @@ final class BookingInvariants {
         final FunctionTable functions = state.functions;
         final int[] booked = new int[functions.highWater()];
         final int[] running = new int[booked.length];
+        final int[] ending = new int[booked.length];
+        final int[] unreservedEnding = new int[state.tenants.highWater()];
         int allRunning = 0;
         for (int i = 0; i < invocations.highWater(); i++) {
             if (invocations.isLive(i) && invocations.get(i, InvocationTable.BOOKING) != 0) {
                 final int function = invocations.get(i, InvocationTable.FUNCTION);
                 booked[function]++;
+                ending[function] += open.isOpen(i) ? 0 : 1;
                 running[function] += invocations.get(i, InvocationTable.RUNNING);
             }
         }
@@ -72,9 +75,20 @@ final class BookingInvariants {
                         running[f],
                         functions.get(f, FunctionTable.BOOKED_RUNNING));
                 allRunning += running[f];
+                equal("ending bookings", f, ending[f], functions.get(f, FunctionTable.ENDING));
+                if (!functions.isReserved(f)) {
+                    unreservedEnding[functions.get(f, FunctionTable.TENANT)] += ending[f];
+                }
             }
         }
         equal("running bookings", 0, allRunning, open.running());
+        for (int t = 0; t < unreservedEnding.length; t++) {
+            equal(
+                    "ending bookings of tenant",
+                    t,
+                    unreservedEnding[t],
+                    state.tenants.get(t, TenantTable.UNRESERVED_ENDING));
+        }
     }
 
     private long keyOf(final int i) {

@@ -249,7 +249,15 @@ public final class FunctionTable extends RecordTable {
     /** Those in which a run went on when their workers last told. */
     public static final IntColumn BOOKED_RUNNING = ROW.bits(21);
 
+    /** Bookings that are not open any more: no further run begins in their slots. */
+    public static final IntColumn ENDING = ROW.bits(21);
+
     FunctionTable() {
         super(ROW);
+    }
+
+    /** Whether the function has slots of its own; a deleted one has none. */
+    public boolean isReserved(final int function) {
+        return get(function, DELETED) == 0 && get(function, RESERVED_CONCURRENCY) != NONE_RESERVED;
     }
 }

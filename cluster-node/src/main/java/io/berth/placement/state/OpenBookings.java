@@ -19,6 +19,7 @@ public final class OpenBookings {
 
     private final InvocationTable invocations;
     private final FunctionTable functions;
+    private final TenantTable tenants;
     private final PairCounts shares = new PairCounts();
     private int size;
     private int recalled;
@@ -28,6 +29,7 @@ public final class OpenBookings {
     OpenBookings(final PlacementState state) {
         invocations = state.invocations;
         functions = state.functions;
+        tenants = state.tenants;
         ofFunction =
                 new IndexList(
                         functions,
@@ -62,6 +64,18 @@ public final class OpenBookings {
         final int function = invocations.get(booking, InvocationTable.FUNCTION);
         granted += by;
         functions.add(function, FunctionTable.BOOKED, by);
+        endingChanged(function, by);
+    }
+
+    /** Those that are granted and not open. */
+    private void endingChanged(final int function, final int by) {
+        functions.add(function, FunctionTable.ENDING, by);
+        if (!functions.isReserved(function)) {
+            tenants.add(
+                    functions.get(function, FunctionTable.TENANT),
+                    TenantTable.UNRESERVED_ENDING,
+                    by);
+        }
     }
 
     /** Slots that bookings hold, open or not. */
@@ -117,6 +131,7 @@ public final class OpenBookings {
         ofFunction.addLast(function, booking);
         ofTenant.addLast(functions.get(function, FunctionTable.TENANT), booking);
         size++;
+        endingChanged(function, -1);
     }
 
     public void remove(final int booking) {
@@ -124,6 +139,7 @@ public final class OpenBookings {
         ofFunction.remove(function, booking);
         ofTenant.remove(functions.get(function, FunctionTable.TENANT), booking);
         size--;
+        endingChanged(function, 1);
     }
 
     /**

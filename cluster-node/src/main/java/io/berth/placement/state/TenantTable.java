@@ -115,6 +115,9 @@ public final class TenantTable extends RecordTable {
     /** Open booking of its functions that was granted last. */
     static final IntColumn BOOKING_TAIL = ROW.index();
 
+    /** Sum of {@link FunctionTable#ENDING} over its functions without a reservation. */
+    public static final IntColumn UNRESERVED_ENDING = ROW.bits(21);
+
     TenantTable() {
         super(ROW);
     }
