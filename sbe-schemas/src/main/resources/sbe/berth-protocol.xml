@@ -556,6 +556,14 @@
     <field name="token" id="7" type="uint64" description="fencing token; 0: none"/>
     <field name="sandboxSlot" id="8" type="uint16" description="slot inside the sandbox, from 0"/>
   </sbe:message>
+  <sbe:message name="LongLease" id="73" sinceVersion="2" description="After a WorkerAck: the message that it answers has earned a longer lease than WorkerWelcome says">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="workerId" id="3" type="uint64" description="worker id issued by the log"/>
+    <field name="registrationEpoch" id="4" type="uint64" description="assigned by the balancer at Hello, only grows"/>
+    <field name="pulseNumber" id="5" type="uint64" description="as in the WorkerAck"/>
+    <field name="leaseNs" id="6" type="int64" description="from the send time of that message"/>
+  </sbe:message>
   <sbe:message name="ReportRequest" id="67" description="Asks for a report">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
     <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
@@ -723,6 +731,10 @@
     <field name="mode" id="2" type="BookingMode" description="AUTO in a new function"/>
     <data name="tenant" id="3" type="varString" description="name of the tenant"/>
     <data name="name" id="4" type="varString" description="name of the function"/>
+  </sbe:message>
+  <sbe:message name="SetLease" id="127" sinceVersion="2" description="Sets the lease of workers that take bookings; answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="leaseNs" id="2" type="int64" description="from the lease of InitialiseCell to 30 s"/>
   </sbe:message>
 
   <!-- balancer to operator: 101 to 119 -->
@@ -957,5 +969,11 @@
       <field name="running" id="6" type="BooleanType" description="TRUE: a run went on then"/>
       <field name="ending" id="7" type="BooleanType" description="TRUE: its worker was told to end it"/>
     </group>
+  </sbe:message>
+  <sbe:message name="LeasePolicy" id="115" sinceVersion="2" description="Answers DescribePolicy, before the PolicyReply; not numbered, so that who does not know it misses nothing">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="correlationId" id="2" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="leaseNs" id="3" type="int64" description="as in SetLease"/>
+    <field name="shortestNs" id="4" type="int64" description="the lease of InitialiseCell"/>
   </sbe:message>
 </sbe:messageSchema>

@@ -431,6 +431,7 @@
       <field name="laterRuns" id="4" type="int64" description="as in its newest BookingUse"/>
       <field name="bookedCompleted" id="5" type="int64" description="as in its newest BookingUse"/>
       <field name="bookedFailed" id="6" type="int64" description="as in its newest BookingUse"/>
+      <field name="leasedUntilNs" id="7" type="int64" description="cluster time at which every LongLease that it got is surely over; 0: it got none"/>
     </group>
   </sbe:message>
   <sbe:message name="Bookings" id="21" sinceVersion="2" description="What the records of invocations lack: bookings, and for whom they are recalled">
@@ -449,6 +450,7 @@
     <field name="laterRuns" id="1" type="int64" description="sum of what workers have told by BookingUse"/>
     <field name="bookedCompleted" id="2" type="int64" description="the same"/>
     <field name="bookedFailed" id="3" type="int64" description="the same"/>
+    <field name="leaseExtraNs" id="4" type="int64" description="by so much SetLease has raised the lease"/>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>

@@ -223,6 +223,9 @@ final class AdminAnswers {
             return new AdminReply(0, 0, reply.reason());
         }
         return RecordFields.read(
-                PolicyInfo.class, reply, storageOf == reply.correlationId() ? storage : null);
+                PolicyInfo.class,
+                reply,
+                storageOf == reply.correlationId() ? storage : null,
+                prefaces.lease);
     }
 }

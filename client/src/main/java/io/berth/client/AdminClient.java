@@ -35,6 +35,7 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RestoreZoneEncoder;
 import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetFeatureLevelEncoder;
+import io.berth.schemas.protocol.SetLeaseEncoder;
 import io.berth.schemas.protocol.SetPolicyEncoder;
 import io.berth.schemas.protocol.SetStoragePolicyEncoder;
 import io.berth.schemas.protocol.SetTenantEncoder;
@@ -150,7 +151,7 @@ public final class AdminClient implements AutoCloseable {
 
     /** Whether the cell has feature level 2. Below, it answers no question about bookings. */
     public boolean knowsBookings() {
-        return policy().storage() != null;
+        return policy().lease() != null;
     }
 
     /** Deletes a function. */
@@ -276,6 +277,21 @@ public final class AdminClient implements AutoCloseable {
         final SetPolicyEncoder message = new SetPolicyEncoder();
         RecordFields.write(settings, message.wrapAndApplyHeader(buffer, 0, header));
         return command("set policy", message.encodedLength());
+    }
+
+    /**
+     * Sets how long booked calls go on without a leader. The death of a worker is noticed as much
+     * later. UNSUPPORTED_VERSION: the cell is below feature level 2.
+     *
+     * @param lease from {@link PolicyInfo.Lease#shortestNs} to 30 s.
+     */
+    public AdminReply setLease(final Duration lease) {
+        if (!knowsBookings()) {
+            return UNSUPPORTED;
+        }
+        final SetLeaseEncoder message = new SetLeaseEncoder();
+        message.wrapAndApplyHeader(buffer, 0, header).leaseNs(lease.toNanos());
+        return command("set the lease", message.encodedLength());
     }
 
     /** Sets when snapshots are taken and what of the log is kept, on all nodes. */

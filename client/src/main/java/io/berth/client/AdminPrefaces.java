@@ -3,6 +3,7 @@ package io.berth.client;
 import io.berth.schemas.protocol.CellBookingsDecoder;
 import io.berth.schemas.protocol.FunctionBookingsDecoder;
 import io.berth.schemas.protocol.InvocationBookingsDecoder;
+import io.berth.schemas.protocol.LeasePolicyDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.wire.RecordFields;
 import java.util.HashMap;
@@ -20,12 +21,14 @@ final class AdminPrefaces {
     final Map<Long, InvocationInfo.Booking> invocations = new HashMap<>();
 
     CellStatus.Bookings cell;
+    PolicyInfo.Lease lease;
 
     /** The question is answered. */
     void clear() {
         functions.clear();
         invocations.clear();
         cell = null;
+        lease = null;
     }
 
     /** Keeps the message, if it is a preface of the answer to this question. */
@@ -54,6 +57,13 @@ final class AdminPrefaces {
                         new InvocationBookingsDecoder().wrapAndApplyHeader(buffer, offset, header);
                 if (message.correlationId() == correlationId) {
                     message.bookings().forEach(this::take);
+                }
+            }
+            case LeasePolicyDecoder.TEMPLATE_ID -> {
+                final LeasePolicyDecoder message =
+                        new LeasePolicyDecoder().wrapAndApplyHeader(buffer, offset, header);
+                if (message.correlationId() == correlationId) {
+                    lease = RecordFields.read(PolicyInfo.Lease.class, message);
                 }
             }
             default -> {}

@@ -16,6 +16,7 @@ import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RaiseCellEpochDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SetBookingsDecoder;
+import io.berth.schemas.protocol.SetLeaseDecoder;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
@@ -173,6 +174,7 @@ public final class IngressAdapter {
                         && templateId <= ListInvocationsDecoder.TEMPLATE_ID
                 || templateId == ForgetWorkerDecoder.TEMPLATE_ID
                 || templateId == SetBookingsDecoder.TEMPLATE_ID
+                || templateId == SetLeaseDecoder.TEMPLATE_ID
                 || templateId == RaiseCellEpochDecoder.TEMPLATE_ID
                 || templateId == DescribeCellEpochDecoder.TEMPLATE_ID;
     }

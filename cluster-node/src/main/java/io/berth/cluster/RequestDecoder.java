@@ -29,6 +29,7 @@ import io.berth.placement.OperatorRequests.QueryStatus;
 import io.berth.placement.OperatorRequests.RaiseCellEpoch;
 import io.berth.placement.OperatorRequests.RestoreZone;
 import io.berth.placement.OperatorRequests.SetBookings;
+import io.berth.placement.OperatorRequests.SetLease;
 import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.OperatorRequests.UndrainWorker;
@@ -81,6 +82,7 @@ import io.berth.schemas.protocol.RestoreZoneDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.SetBookingsDecoder;
+import io.berth.schemas.protocol.SetLeaseDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
 import io.berth.schemas.protocol.StartProblemDecoder;
@@ -194,6 +196,7 @@ final class RequestDecoder {
             case RaiseCellEpochDecoder.TEMPLATE_ID -> read(of(new RaiseCellEpochDecoder()));
             case DescribeCellEpochDecoder.TEMPLATE_ID -> read(of(new DescribeCellEpochDecoder()));
             case SetBookingsDecoder.TEMPLATE_ID -> read(of(new SetBookingsDecoder()));
+            case SetLeaseDecoder.TEMPLATE_ID -> read(of(new SetLeaseDecoder()));
             default -> null;
         };
     }
@@ -558,5 +561,9 @@ final class RequestDecoder {
                 text(m.getTenant(scratch, 0, scratch.length)),
                 text(m.getName(scratch, 0, scratch.length)),
                 m.mode());
+    }
+
+    private SetLease read(final SetLeaseDecoder m) {
+        return new SetLease(session, m.correlationId(), m.leaseNs());
     }
 }

@@ -84,6 +84,7 @@ final class CellPolicy {
         answer.reason = isSet ? RejectReason.NONE : RejectReason.NOT_INITIALISED;
         answer.policy = isSet ? state.policy : null;
         answer.evacuatedZones = isSet ? state.cell.get(CellTable.EVACUATED_ZONES) : 0;
+        answer.preface = isSet ? core.leases.describe() : null;
         core.operators.send(answer, sessionId, correlationId);
     }
 }

@@ -91,8 +91,16 @@ public final class OperatorMessages {
         /** Bit z: zone z is evacuated. */
         public long evacuatedZones;
 
+        /** Null below feature level 2. */
+        public Preface.OfPolicy preface;
+
         public PolicyReply() {
             super(32);
+        }
+
+        @Override
+        public Preface preface() {
+            return preface;
         }
 
         @Override

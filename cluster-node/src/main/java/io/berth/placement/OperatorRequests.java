@@ -158,6 +158,19 @@ public final class OperatorRequests {
         }
     }
 
+    /** Sets the lease of workers that take bookings (rule 51). */
+    public record SetLease(long sessionId, long correlationId, long leaseNs)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(67, timestampNs).add(sessionId).add(correlationId).add(leaseNs);
+            if (!log.core.epochs.refuses(sessionId, correlationId)) {
+                final RejectReason reason = log.core.leases.set(leaseNs);
+                log.core.operators.answer(sessionId, correlationId, 0, 0, reason);
+            }
+        }
+    }
+
     /** Asks for the policy in force. */
     public record DescribePolicy(long sessionId, long correlationId) implements IngressMessage {
         @Override

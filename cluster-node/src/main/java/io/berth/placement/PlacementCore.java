@@ -28,6 +28,7 @@ final class PlacementCore {
     final ClientSessions clientSessions;
     final RequestHandler requests;
     final WorkerSessions workerSessions;
+    final Leases leases;
     final WorkerEventHandler workerEvents;
     final WorkerReports workerReports;
     final Sweeps sweeps;
@@ -68,6 +69,7 @@ final class PlacementCore {
         clientSessions = new ClientSessions(this);
         requests = new RequestHandler(this);
         workerSessions = new WorkerSessions(this);
+        leases = new Leases(this);
         workerEvents = new WorkerEventHandler(this);
         workerReports = new WorkerReports(this);
         sweeps = new Sweeps(this);

@@ -5,6 +5,7 @@ import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.CellBookingsEncoder;
 import io.berth.schemas.protocol.FunctionBookingsEncoder;
 import io.berth.schemas.protocol.InvocationBookingsEncoder;
+import io.berth.schemas.protocol.LeasePolicyEncoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.wire.RecordFields;
 import java.util.List;
@@ -94,6 +95,23 @@ public interface Preface {
                     message.bookingsCount(bookings.size());
             bookings.forEach(one -> RecordFields.write(one, to.next()));
             return message.encodedLength();
+        }
+    }
+
+    /** The lease in force, and that of the settings. */
+    record OfPolicy(long leaseNs, long shortestNs) implements Preface {
+        @Override
+        public void digest(final StateDigest digest) {
+            digest.add(leaseNs).add(shortestNs);
+        }
+
+        @Override
+        public int write(final MutableDirectBuffer buffer, final long correlationId) {
+            final LeasePolicyEncoder message =
+                    new LeasePolicyEncoder()
+                            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                            .correlationId(correlationId);
+            return RecordFields.write(this, message).encodedLength();
         }
     }
 }

@@ -483,7 +483,7 @@ final class Recalls {
 
     /**
      * Ends bookings of a function that is deleted, switched off, is to have none or has a new
-     * version.
+     * version, and the oldest while its limit is exceeded.
      */
     void endUnwanted(final int ofFunction) {
         final boolean isOff =

@@ -4,6 +4,7 @@ import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelRunEncoder;
 import io.berth.schemas.protocol.KeepBookingEncoder;
+import io.berth.schemas.protocol.LongLeaseEncoder;
 import io.berth.schemas.protocol.RecallBookingEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ReportRequestEncoder;
@@ -98,6 +99,33 @@ public final class WorkerMessages {
                     .registrationEpoch(registrationEpoch)
                     .lastEventApplied(lastEventApplied)
                     .pulseNumber(pulseNumber)
+                    .encodedLength();
+        }
+    }
+
+    /** The message that was just acknowledged has earned a longer lease (rule 51). */
+    public static final class LongLease extends RegistrationMessage {
+        public long pulseNumber;
+        public long leaseNs;
+        private final LongLeaseEncoder encoder = new LongLeaseEncoder();
+
+        public LongLease() {
+            super(37);
+        }
+
+        @Override
+        void digest(final StateDigest digest) {
+            super.digest(digest);
+            digest.add(pulseNumber).add(leaseNs);
+        }
+
+        @Override
+        int write(final MutableDirectBuffer buffer) {
+            return encoder.wrapAndApplyHeader(buffer, 0, header)
+                    .workerId(workerId)
+                    .registrationEpoch(registrationEpoch)
+                    .pulseNumber(pulseNumber)
+                    .leaseNs(leaseNs)
                     .encodedLength();
         }
     }

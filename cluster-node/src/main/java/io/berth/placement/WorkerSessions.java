@@ -339,6 +339,7 @@ final class WorkerSessions {
         ack.lastEventApplied = workers.get(worker, WorkerTable.LAST_EVENT_APPLIED);
         ack.pulseNumber = pulseNumber;
         send(ack, worker);
+        core.leases.renew(worker, pulseNumber);
     }
 
     /** Sends a message to a worker that is registered. */
@@ -458,7 +459,7 @@ final class WorkerSessions {
             workers.set(worker, WorkerTable.SESSION_ID, NO_SESSION);
         }
         disconnect(worker, false);
-        wakeAt(worker, state.nowNs() + state.settings.workerShortGraceNs());
+        wakeAt(worker, state.nowNs() + core.leases.shortGraceNs());
     }
 
     void onTimer(final int worker) {
@@ -473,7 +474,12 @@ final class WorkerSessions {
                 wakeAt(worker, silentAtNs);
             }
         } else if (current == DISCONNECTED) {
-            bury(worker, false);
+            final long leasedUntilNs = workers.get(worker, WorkerTable.LEASED_UNTIL_NS);
+            if (leasedUntilNs > state.nowNs()) {
+                wakeAt(worker, leasedUntilNs);
+            } else {
+                bury(worker, false);
+            }
         }
     }
 

@@ -198,7 +198,7 @@ class EgressPublisherTest {
         final Set<Integer> all = new TreeSet<>();
         addRange(all, 21, 30);
         addRange(all, 61, 69);
-        all.add(72);
+        addRange(all, 72, 73);
         addRange(all, 101, 109);
         assertEquals(all, templates);
     }

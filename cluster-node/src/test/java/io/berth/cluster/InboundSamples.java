@@ -34,6 +34,7 @@ import io.berth.schemas.protocol.RestoreZoneEncoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.SetBookingsEncoder;
+import io.berth.schemas.protocol.SetLeaseEncoder;
 import io.berth.schemas.protocol.SetPolicyEncoder;
 import io.berth.schemas.protocol.SetTenantEncoder;
 import io.berth.schemas.protocol.StartProblemEncoder;
@@ -221,6 +222,13 @@ final class InboundSamples {
 
     private static void bookings(final Map<String, byte[]> samples) {
         samples.put("bookingUse", bytes(bookingUse()));
+        samples.put(
+                "setLease",
+                bytes(
+                        new SetLeaseEncoder()
+                                .wrapAndApplyHeader(buffer(), 0, HEADER)
+                                .correlationId(1)
+                                .leaseNs(2)));
         samples.put(
                 "setBookings",
                 bytes(

@@ -225,6 +225,9 @@ public final class CellTable extends RecordTable {
     /** Runs so far under bookings that ended otherwise. */
     public static final LongColumn BOOKED_FAILED = ROW.word("bookedFailed");
 
+    /** By so much an operator has raised the lease above that of the settings. */
+    public static final LongColumn LEASE_EXTRA_NS = ROW.word("leaseExtraNs");
+
     /** The one row, for every entry reads much of it. */
     private final long[] row;
 

@@ -217,6 +217,9 @@ public final class WorkerTable extends RecordTable {
     /** Runs so far under bookings that ended otherwise. */
     public static final LongColumn BOOKED_FAILED = ROW.word("bookedFailed");
 
+    /** Cluster time at which every long lease that it got is surely over; 0: it got none. */
+    public static final LongColumn LEASED_UNTIL_NS = ROW.word("leasedUntilNs");
+
     WorkerTable() {
         super(ROW);
     }

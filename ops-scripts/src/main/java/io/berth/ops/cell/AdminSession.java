@@ -134,6 +134,11 @@ public class AdminSession implements AutoCloseable {
         order("set the policy", () -> client.setPolicy(settings));
     }
 
+    /** Sets the lease of workers. */
+    public void setLease(final Duration lease) {
+        order("set the lease", () -> client.setLease(lease));
+    }
+
     /** Sets when snapshots are taken and what of the log is kept. */
     public void setStorage(final StorageSettings settings) {
         order("set the policy", () -> client.setStorage(settings));

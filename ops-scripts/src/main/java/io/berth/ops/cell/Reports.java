@@ -134,6 +134,9 @@ public final class Reports {
         map.put(
                 "evacuatedZones",
                 IntStream.range(0, ZONES).filter(policy::isEvacuated).boxed().toList());
+        if (policy.lease() != null) {
+            map.put("leaseMs", policy.lease().leaseNs() / NS_PER_MS);
+        }
         if (policy.storage() != null) {
             map.put("snapshotLogMb", policy.storage().snapshotLogBytes() >> 20);
             map.put("snapshotIntervalMs", policy.storage().snapshotIntervalNs() / NS_PER_MS);

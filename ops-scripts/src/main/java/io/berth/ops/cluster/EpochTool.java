@@ -1,6 +1,7 @@
 package io.berth.ops.cluster;
 
 import io.berth.client.CellEpochInfo;
+import io.berth.client.PolicyInfo;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
@@ -81,7 +82,9 @@ public final class EpochTool {
                         .mapToLong(function -> function.settings().timeoutNs())
                         .max()
                         .orElse(0);
-        final Duration all = Duration.ofNanos(longestNs).plus(BESIDE_THE_LIMIT);
+        final PolicyInfo.Lease lease = cell.policy().lease();
+        final long raisedNs = lease == null ? 0 : lease.leaseNs() - lease.shortestNs();
+        final Duration all = Duration.ofNanos(longestNs + raisedNs).plus(BESIDE_THE_LIMIT);
         final Duration most = Duration.ofHours(24);
         return all.compareTo(most) > 0 ? most : all;
     }

@@ -48,11 +48,15 @@ public final class PolicyCommand {
         private Integer featureLevel;
 
         @Mixin private StorageOptions storage;
+        @Mixin private LeaseOptions lease;
 
         @Override
         void check() {
             Checks.check(
-                    policy.isGiven() || storage.isGiven() || featureLevel != null,
+                    policy.isGiven()
+                            || storage.isGiven()
+                            || lease.isGiven()
+                            || featureLevel != null,
                     "nothing to set: give an option");
             storage.check();
             Checks.range("--feature-level", featureLevel, FeatureLevel.FIRST, FeatureLevel.NEWEST);
@@ -78,6 +82,9 @@ public final class PolicyCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final PolicyInfo known = cell.policy();
+            if (lease.isGiven()) {
+                cell.setLease(lease.wanted(known.lease()));
+            }
             if (storage.isGiven()) {
                 cell.setStorage(storage.changed(known.storage()));
             }
@@ -88,7 +95,7 @@ public final class PolicyCommand {
                 cell.setFeatureLevel(featureLevel);
             }
             final Map<String, Object> report = show(Reports.of(cell.policy()));
-            if (policy.isGiven() || storage.isGiven()) {
+            if (policy.isGiven() || storage.isGiven() || lease.isGiven()) {
                 SettingChanges.between(Reports.of(known), report, report.keySet())
                         .forEach(out::println);
             }

@@ -15,13 +15,24 @@ final class Lease {
     private final long[] lastEvent = new long[RING];
     private long lastNumber;
     private long durationNs;
+
+    /** The long lease (rule 51), and the send time that it runs from; 0: none. */
+    private long longNs;
+
+    private long longSendNs;
     private long answeredSendNs;
     private long lastSendNs;
     private long overSinceNs;
     private boolean held;
     private boolean over;
 
+    /** Whether runs may begin. */
     boolean isValid(final long nowNs) {
+        return isFresh(nowNs) || held && longNs > 0 && nowNs - longSendNs < longNs;
+    }
+
+    /** Pulses and sessions go by the lease of the Welcome alone. */
+    private boolean isFresh(final long nowNs) {
         return held && nowNs - answeredSendNs < durationNs;
     }
 
@@ -30,7 +41,7 @@ final class Lease {
      * beyond their time limit: a run that does not end by then may be beyond its limit's count.
      */
     boolean isLongOver(final long nowNs) {
-        return held && nowNs - answeredSendNs >= durationNs + MARGIN_NS;
+        return held && !isValid(nowNs - MARGIN_NS);
     }
 
     /**
@@ -40,7 +51,7 @@ final class Lease {
      * tries the session that it has.
      */
     boolean isForsaken(final long nowNs) {
-        if (isValid(nowNs)) {
+        if (isFresh(nowNs)) {
             over = false;
             return false;
         }
@@ -118,6 +129,14 @@ final class Lease {
         return true;
     }
 
+    /** The message with this number has earned a long lease. */
+    void grantedLong(final long number, final long leaseNs) {
+        if (isKnown(number)) {
+            longSendNs = sentNs[(int) (number & (RING - 1))];
+            longNs = leaseNs;
+        }
+    }
+
     /**
      * @return the last event in the message with a known number, 0: it carried none.
      */
@@ -128,6 +147,7 @@ final class Lease {
     /** Declared dead: nothing may begin any more. */
     void end() {
         held = false;
+        longNs = 0;
     }
 
     private boolean isKnown(final long number) {

@@ -1,12 +1,13 @@
 package io.berth.worker.protocol;
 
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.WorkerPulseEncoder;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** What all parts of the protocol know of this worker's place with the balancer. */
 final class Registration {
-    /** An idle worker asks the leader more often than this under an ordinary lease. */
+    /** An idle worker asks the leader more often than this, however long its lease is raised. */
     private static final long HEARD_NS = 1_000_000_000L;
 
     final WorkerSettings settings;
@@ -19,6 +20,7 @@ final class Registration {
     final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
 
     final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final WorkerPulseEncoder pulse = new WorkerPulseEncoder();
 
     RegistrationState state = RegistrationState.DISCONNECTED;
     long workerId;
@@ -68,6 +70,26 @@ final class Registration {
      */
     long untilPulseNs(final long nowNs) {
         return confirmDue || wantsLeader ? 0 : lease.untilPulseNs(nowNs);
+    }
+
+    boolean isPulseDue(final long nowNs) {
+        return lease.wantsPulse(nowNs)
+                || (confirmDue && nowNs - confirmDueNs >= 0)
+                || (wantsLeader && !lease.hasSentWithin(nowNs, settings.resendNs()));
+    }
+
+    boolean sendPulse(final long nowNs, final long lastEventSent) {
+        pulse.wrapAndApplyHeader(buffer, 0, header)
+                .workerId(workerId)
+                .registrationEpoch(registrationEpoch)
+                .lastCommandApplied(lastCommandApplied)
+                .lastEventSent(lastEventSent)
+                .pulseNumber(lease.nextNumber());
+        final boolean sent = send(pulse.encodedLength());
+        if (sent) {
+            numberedSent(nowNs, 0);
+        }
+        return sent;
     }
 
     void commandTaken(final long nowNs) {

@@ -6,6 +6,7 @@ import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelRunDecoder;
 import io.berth.schemas.protocol.HelloRejectedDecoder;
 import io.berth.schemas.protocol.KeepBookingDecoder;
+import io.berth.schemas.protocol.LongLeaseDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RecallBookingDecoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -14,7 +15,6 @@ import io.berth.schemas.protocol.RevokeTokenDecoder;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.schemas.protocol.StopSandboxDecoder;
 import io.berth.schemas.protocol.WorkerAckDecoder;
-import io.berth.schemas.protocol.WorkerPulseEncoder;
 import io.berth.schemas.protocol.WorkerUnknownDecoder;
 import io.berth.schemas.protocol.WorkerWelcomeDecoder;
 import io.berth.wire.StructureCheck;
@@ -71,7 +71,7 @@ public final class WorkerProtocol implements SandboxListener {
     private final RecallBookingDecoder recall = new RecallBookingDecoder();
     private final KeepBookingDecoder keep = new KeepBookingDecoder();
     private final WorkerUnknownDecoder unknown = new WorkerUnknownDecoder();
-    private final WorkerPulseEncoder pulse = new WorkerPulseEncoder();
+    private final LongLeaseDecoder longLease = new LongLeaseDecoder();
 
     private final StructureCheck payloadStructure = StructureCheck.payload();
     private final io.berth.schemas.payload.MessageHeaderDecoder payloadHeader =
@@ -152,6 +152,7 @@ public final class WorkerProtocol implements SandboxListener {
     /** One message on the current session, whose structure has been checked. */
     public void onBalancerMessage(final long nowNs, final DirectBuffer buffer, final int offset) {
         switch (header.wrap(buffer, offset).templateId()) {
+            case LongLeaseDecoder.TEMPLATE_ID -> onLongLease(nowNs, buffer, offset);
             case WorkerAckDecoder.TEMPLATE_ID -> {
                 if (filter.ofRegistration(nowNs, buffer, offset)) {
                     onAck(nowNs, ack.wrapAndApplyHeader(buffer, offset, header));
@@ -280,6 +281,13 @@ public final class WorkerProtocol implements SandboxListener {
                 pulseNumber,
                 registration.lease.lastEventIn(pulseNumber));
         resync.answered(pulseNumber);
+    }
+
+    private void onLongLease(final long nowNs, final DirectBuffer buffer, final int offset) {
+        if (filter.ofRegistration(nowNs, buffer, offset)) {
+            longLease.wrapAndApplyHeader(buffer, offset, header);
+            registration.lease.grantedLong(longLease.pulseNumber(), longLease.leaseNs());
+        }
     }
 
     private void onUnknown(final long nowNs, final RejectReason reason) {
@@ -509,32 +517,10 @@ public final class WorkerProtocol implements SandboxListener {
             work += events.poll(nowNs) + use.poll(nowNs);
         }
         work += reports.poll(nowNs);
-        if (isPulseDue(nowNs) && sendPulse(nowNs)) {
+        if (registration.isPulseDue(nowNs) && registration.sendPulse(nowNs, events.lastAdded())) {
             work++;
         }
         return work;
-    }
-
-    private boolean isPulseDue(final long nowNs) {
-        return registration.lease.wantsPulse(nowNs)
-                || (registration.confirmDue && nowNs - registration.confirmDueNs >= 0)
-                || (registration.wantsLeader
-                        && !registration.lease.hasSentWithin(
-                                nowNs, registration.settings.resendNs()));
-    }
-
-    private boolean sendPulse(final long nowNs) {
-        pulse.wrapAndApplyHeader(registration.buffer, 0, registration.header)
-                .workerId(registration.workerId)
-                .registrationEpoch(registration.registrationEpoch)
-                .lastCommandApplied(registration.lastCommandApplied)
-                .lastEventSent(events.lastAdded())
-                .pulseNumber(registration.lease.nextNumber());
-        final boolean sent = registration.send(pulse.encodedLength());
-        if (sent) {
-            registration.numberedSent(nowNs, 0);
-        }
-        return sent;
     }
 
     private void replaceSession() {

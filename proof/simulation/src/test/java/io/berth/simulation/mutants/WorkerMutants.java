@@ -67,9 +67,9 @@ final class WorkerMutants {
                             "never lets its lease end",
                             "24",
                             "Lease",
-                            "isValid(final long nowNs) { return held && nowNs - answeredSendNs < "
+                            "isFresh(final long nowNs) { return held && nowNs - answeredSendNs < "
                                     + "durationNs;",
-                            "isValid(final long nowNs) { return held;",
+                            "isFresh(final long nowNs) { return held;",
                             "that does not hold its slot",
                             scenario("a payload under way to a worker that is cut off")),
                     ofWorker(

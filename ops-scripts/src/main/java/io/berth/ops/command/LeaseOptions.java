@@ -1,0 +1,35 @@
+package io.berth.ops.command;
+
+import io.berth.client.PolicyInfo;
+import io.berth.ops.CheckFailed;
+import java.time.Duration;
+import picocli.CommandLine.Option;
+
+/** What {@code berth policy set} says of the lease of workers. */
+final class LeaseOptions extends SettingOptions {
+    private static final Duration LONGEST = Duration.ofSeconds(30);
+
+    @Option(
+            names = "--lease",
+            paramLabel = "DURATION",
+            description =
+                    "Booked calls go on for so long without a leader, and a lost worker is declared dead only after it; from berth.cell.lease (2500ms) to 30s.")
+    private Duration lease;
+
+    /**
+     * The lease that is given; throws one line where the cell cannot have it.
+     *
+     * @param now null: the cell is below feature level 2.
+     */
+    Duration wanted(final PolicyInfo.Lease now) {
+        if (now == null) {
+            throw new CheckFailed("--lease needs feature level 2: see berth cluster status");
+        }
+        final Duration shortest = Duration.ofNanos(now.shortestNs());
+        Checks.check(
+                lease.equals(shortest)
+                        || lease.compareTo(shortest) > 0 && lease.compareTo(LONGEST) <= 0,
+                "--lease is " + DurationConverter.format(shortest) + " (berth.cell.lease) to 30s");
+        return lease;
+    }
+}
