@@ -229,6 +229,10 @@
   <sbe:message name="PeerVersion" id="8" sinceVersion="2" description="From clients and workers, on each session and to each new leader; who does not say it reads version 1">
     <field name="version" id="1" type="uint16" description="newest version of this schema that the peer reads"/>
   </sbe:message>
+  <sbe:message name="HeldCalls" id="9" sinceVersion="2" description="Calls that wait in the client for one of its bookings: once a second while there are any, and once when there are none left; not answered">
+    <field name="clientId" id="1" type="uint64" description="client id issued by the log"/>
+    <field name="calls" id="2" type="uint32" description="how many"/>
+  </sbe:message>
 
   <!-- balancer to client: 21 to 39 -->
   <sbe:message name="ClientWelcome" id="21" description="Answers ClientHello">
@@ -736,6 +740,10 @@
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="leaseNs" id="2" type="int64" description="from the lease of InitialiseCell to 30 s"/>
   </sbe:message>
+  <sbe:message name="ListHeldCalls" id="128" sinceVersion="2" description="One page of the clients that hold calls back; answered with HeldCallsPage">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="cursor" id="2" type="uint32" description="0 at first, then nextCursor"/>
+  </sbe:message>
 
   <!-- balancer to operator: 101 to 119 -->
   <sbe:message name="SetStoragePolicy" id="124" sinceVersion="2" description="Sets when snapshots are taken and what of the log is kept; also the first record of a snapshot where that is not the default">
@@ -975,5 +983,16 @@
     <field name="correlationId" id="2" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="leaseNs" id="3" type="int64" description="as in SetLease"/>
     <field name="shortestNs" id="4" type="int64" description="the lease of InitialiseCell"/>
+  </sbe:message>
+  <sbe:message name="HeldCallsPage" id="116" sinceVersion="2" description="Answers ListHeldCalls">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="correlationId" id="3" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="nextCursor" id="4" type="uint32" description="4294967295: no more"/>
+    <field name="reason" id="5" type="RejectReason" description="NONE, or why there is nothing to list"/>
+    <group name="clients" id="6" dimensionType="groupSizeEncoding" description="as many as fit in 1 KiB">
+      <field name="clientId" id="7" type="uint64" description="client id issued by the log"/>
+      <field name="calls" id="8" type="uint32" description="as in its newest HeldCalls"/>
+    </group>
   </sbe:message>
 </sbe:messageSchema>

@@ -434,6 +434,13 @@
       <field name="leasedUntilNs" id="7" type="int64" description="cluster time at which every LongLease that it got is surely over; 0: it got none"/>
     </group>
   </sbe:message>
+  <sbe:message name="BookingClients" id="20" sinceVersion="2" description="What the records of clients lack: those that hold calls back">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the client"/>
+      <field name="heldCalls" id="3" type="int32" description="as in its newest HeldCalls"/>
+      <field name="heldUntilNs" id="4" type="int64" description="cluster time until which that is shown"/>
+    </group>
+  </sbe:message>
   <sbe:message name="Bookings" id="21" sinceVersion="2" description="What the records of invocations lack: bookings, and for whom they are recalled">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the invocation"/>

@@ -5,6 +5,7 @@ import io.berth.schemas.protocol.CellEpochReplyDecoder;
 import io.berth.schemas.protocol.DigestMarkDecoder;
 import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.FunctionProblemDecoder;
+import io.berth.schemas.protocol.HeldCallsPageDecoder;
 import io.berth.schemas.protocol.InvocationPageDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PolicyReplyDecoder;
@@ -127,6 +128,9 @@ final class AdminAnswers {
             case InvocationPageDecoder.TEMPLATE_ID ->
                     invocations(
                             new InvocationPageDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case HeldCallsPageDecoder.TEMPLATE_ID ->
+                    heldCalls(
+                            new HeldCallsPageDecoder().wrapAndApplyHeader(buffer, offset, header));
             case StatusReplyDecoder.TEMPLATE_ID ->
                     status(new StatusReplyDecoder().wrapAndApplyHeader(buffer, offset, header));
             case DigestMarkDecoder.TEMPLATE_ID ->
@@ -191,6 +195,14 @@ final class AdminAnswers {
             items.add(InvocationInfo.of(item, prefaces.invocations.get(item.invocationId())));
         }
         return new Page<>(items, nextCursor, reason);
+    }
+
+    private static Page<HeldCallsInfo> heldCalls(final HeldCallsPageDecoder page) {
+        final List<HeldCallsInfo> items = new ArrayList<>();
+        for (final HeldCallsPageDecoder.ClientsDecoder item : page.clients()) {
+            items.add(RecordFields.read(HeldCallsInfo.class, item));
+        }
+        return new Page<>(items, page.nextCursor(), page.reason());
     }
 
     private CellStatus status(final StatusReplyDecoder status) {

@@ -20,9 +20,11 @@ import io.berth.schemas.protocol.DrainWorkerEncoder;
 import io.berth.schemas.protocol.EvacuateZoneEncoder;
 import io.berth.schemas.protocol.ForgetWorkerEncoder;
 import io.berth.schemas.protocol.FunctionPageDecoder;
+import io.berth.schemas.protocol.HeldCallsPageDecoder;
 import io.berth.schemas.protocol.InitialiseCellEncoder;
 import io.berth.schemas.protocol.InvocationPageDecoder;
 import io.berth.schemas.protocol.ListFunctionsEncoder;
+import io.berth.schemas.protocol.ListHeldCallsEncoder;
 import io.berth.schemas.protocol.ListInvocationsEncoder;
 import io.berth.schemas.protocol.ListTenantsEncoder;
 import io.berth.schemas.protocol.ListWorkersEncoder;
@@ -151,7 +153,7 @@ public final class AdminClient implements AutoCloseable {
 
     /** Whether the cell has feature level 2. Below, it answers no question about bookings. */
     public boolean knowsBookings() {
-        return policy().lease() != null;
+        return status().bookings() != null;
     }
 
     /** Deletes a function. */
@@ -389,6 +391,23 @@ public final class AdminClient implements AutoCloseable {
                                 .cursor(cursor)
                                 .encodedLength(),
                 InvocationPageDecoder.TEMPLATE_ID);
+    }
+
+    /**
+     * @return every client that holds calls back, page by page; none below feature level 2.
+     */
+    public List<HeldCallsInfo> listHeldCalls() {
+        if (!knowsBookings()) {
+            return List.of();
+        }
+        return pages(
+                "list held calls",
+                cursor ->
+                        new ListHeldCallsEncoder()
+                                .wrapAndApplyHeader(buffer, 0, header)
+                                .cursor(cursor)
+                                .encodedLength(),
+                HeldCallsPageDecoder.TEMPLATE_ID);
     }
 
     /**

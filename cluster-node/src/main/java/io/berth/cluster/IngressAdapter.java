@@ -11,6 +11,7 @@ import io.berth.schemas.protocol.DescribeCellEpochDecoder;
 import io.berth.schemas.protocol.ForgetWorkerDecoder;
 import io.berth.schemas.protocol.InitialiseCellDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
+import io.berth.schemas.protocol.ListHeldCallsDecoder;
 import io.berth.schemas.protocol.ListInvocationsDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RaiseCellEpochDecoder;
@@ -175,6 +176,7 @@ public final class IngressAdapter {
                 || templateId == ForgetWorkerDecoder.TEMPLATE_ID
                 || templateId == SetBookingsDecoder.TEMPLATE_ID
                 || templateId == SetLeaseDecoder.TEMPLATE_ID
+                || templateId == ListHeldCallsDecoder.TEMPLATE_ID
                 || templateId == RaiseCellEpochDecoder.TEMPLATE_ID
                 || templateId == DescribeCellEpochDecoder.TEMPLATE_ID;
     }

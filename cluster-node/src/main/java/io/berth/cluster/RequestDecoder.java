@@ -5,6 +5,7 @@ import io.berth.placement.ClientRequests.ClientGoodbye;
 import io.berth.placement.ClientRequests.ClientHello;
 import io.berth.placement.ClientRequests.ClientResync;
 import io.berth.placement.ClientRequests.ClientResyncRequest;
+import io.berth.placement.ClientRequests.HeldCalls;
 import io.berth.placement.ClientRequests.Invoke;
 import io.berth.placement.ClientRequests.Release;
 import io.berth.placement.ClientRequests.ResolveFunction;
@@ -21,6 +22,7 @@ import io.berth.placement.OperatorRequests.EvacuateZone;
 import io.berth.placement.OperatorRequests.ForgetWorker;
 import io.berth.placement.OperatorRequests.InitialiseCell;
 import io.berth.placement.OperatorRequests.ListFunctions;
+import io.berth.placement.OperatorRequests.ListHeldCalls;
 import io.berth.placement.OperatorRequests.ListInvocations;
 import io.berth.placement.OperatorRequests.ListTenants;
 import io.berth.placement.OperatorRequests.ListWorkers;
@@ -64,10 +66,12 @@ import io.berth.schemas.protocol.DescribePolicyDecoder;
 import io.berth.schemas.protocol.DrainWorkerDecoder;
 import io.berth.schemas.protocol.EvacuateZoneDecoder;
 import io.berth.schemas.protocol.ForgetWorkerDecoder;
+import io.berth.schemas.protocol.HeldCallsDecoder;
 import io.berth.schemas.protocol.InitialiseCellDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.ListFunctionsDecoder;
+import io.berth.schemas.protocol.ListHeldCallsDecoder;
 import io.berth.schemas.protocol.ListInvocationsDecoder;
 import io.berth.schemas.protocol.ListTenantsDecoder;
 import io.berth.schemas.protocol.ListWorkersDecoder;
@@ -197,6 +201,8 @@ final class RequestDecoder {
             case DescribeCellEpochDecoder.TEMPLATE_ID -> read(of(new DescribeCellEpochDecoder()));
             case SetBookingsDecoder.TEMPLATE_ID -> read(of(new SetBookingsDecoder()));
             case SetLeaseDecoder.TEMPLATE_ID -> read(of(new SetLeaseDecoder()));
+            case HeldCallsDecoder.TEMPLATE_ID -> read(of(new HeldCallsDecoder()));
+            case ListHeldCallsDecoder.TEMPLATE_ID -> read(of(new ListHeldCallsDecoder()));
             default -> null;
         };
     }
@@ -254,6 +260,10 @@ final class RequestDecoder {
                 m.highestTokenSeen(),
                 m.cellEpochSeen(),
                 m.slotsWanted());
+    }
+
+    private HeldCalls read(final HeldCallsDecoder m) {
+        return new HeldCalls(session, m.clientId(), toInt(m.calls()));
     }
 
     private ClientGoodbye read(final ClientGoodbyeDecoder m) {
@@ -565,5 +575,9 @@ final class RequestDecoder {
 
     private SetLease read(final SetLeaseDecoder m) {
         return new SetLease(session, m.correlationId(), m.leaseNs());
+    }
+
+    private ListHeldCalls read(final ListHeldCallsDecoder m) {
+        return new ListHeldCalls(session, m.correlationId(), m.cursor());
     }
 }

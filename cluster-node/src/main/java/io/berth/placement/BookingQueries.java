@@ -2,13 +2,17 @@ package io.berth.placement;
 
 import io.berth.placement.OperatorPages.FunctionDescription;
 import io.berth.placement.OperatorPages.FunctionPage;
+import io.berth.placement.OperatorPages.HeldCallsDescription;
+import io.berth.placement.OperatorPages.HeldCallsPage;
 import io.berth.placement.OperatorPages.InvocationDescription;
 import io.berth.placement.OperatorPages.InvocationPage;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
+import io.berth.schemas.protocol.HeldCallsPageEncoder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +21,9 @@ import java.util.List;
  * null.
  */
 final class BookingQueries {
+    /** A client repeats each second what it holds back; its last word may be lost. */
+    private static final long HELD_SHOWN_NS = 3_000_000_000L;
+
     private final PlacementCore core;
     private final PlacementState state;
 
@@ -72,5 +79,34 @@ final class BookingQueries {
             }
         }
         return new Preface.OfInvocations(shown);
+    }
+
+    // ---- calls that clients hold back
+
+    void held(final int client, final int calls) {
+        if (state.level.isAtLeast(2)) {
+            state.clients.set(client, ClientTable.HELD_CALLS, calls);
+            state.clients.set(
+                    client,
+                    ClientTable.HELD_UNTIL_NS,
+                    calls > 0 ? state.nowNs() + HELD_SHOWN_NS : 0);
+        }
+    }
+
+    void listHeld(final long sessionId, final long correlationId, final long cursor) {
+        final ClientTable clients = state.clients;
+        final HeldCallsPage page = new HeldCallsPage();
+        page.reason = core.operators.reasonOfList();
+        Operators.fill(
+                page,
+                clients,
+                cursor,
+                client -> clients.get(client, ClientTable.HELD_UNTIL_NS) > state.nowNs(),
+                client ->
+                        new HeldCallsDescription(
+                                state.clientId(client),
+                                clients.get(client, ClientTable.HELD_CALLS)),
+                one -> HeldCallsPageEncoder.ClientsEncoder.sbeBlockLength());
+        core.operators.send(page, sessionId, correlationId);
     }
 }

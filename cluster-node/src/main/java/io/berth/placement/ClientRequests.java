@@ -173,4 +173,16 @@ public final class ClientRequests {
 
     /** One open request of a {@link ClientResync}. */
     public record ClientResyncRequest(int requestSlot, long sequence) {}
+
+    /** So many calls wait in the client for one of its bookings. */
+    public record HeldCalls(long sessionId, long clientId, int calls) implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(68, timestampNs).add(sessionId).add(clientId).add(calls);
+            final int client = log.core.clientSessions.current(sessionId, clientId);
+            if (client != NONE) {
+                log.core.bookingQueries.held(client, calls);
+            }
+        }
+    }
 }

@@ -4,6 +4,7 @@ import io.berth.placement.OperatorMessages.OperatorMessage;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.FunctionPageEncoder;
+import io.berth.schemas.protocol.HeldCallsPageEncoder;
 import io.berth.schemas.protocol.InvocationPageEncoder;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
@@ -365,6 +366,37 @@ public final class OperatorPages {
                         .functionName(one.function())
                         .workerName(one.worker());
             }
+            return page.encodedLength();
+        }
+    }
+
+    /** Calls that wait in one client, as it last told. */
+    public record HeldCallsDescription(long clientId, int calls) {}
+
+    /** Clients that hold calls back. */
+    public static final class HeldCallsPage extends Page<HeldCallsDescription> {
+        public HeldCallsPage() {
+            super(38);
+        }
+
+        @Override
+        void digest(final StateDigest digest) {
+            super.digest(digest);
+            digest.add(reason.value());
+            items.forEach(one -> digest.add(one.clientId()).add(one.calls()));
+            digest.add(nextCursor);
+        }
+
+        @Override
+        int write(final MutableDirectBuffer buffer) {
+            final HeldCallsPageEncoder page =
+                    new HeldCallsPageEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .correlationId(correlationId)
+                            .nextCursor(nextCursor)
+                            .reason(reason);
+            final HeldCallsPageEncoder.ClientsEncoder to = page.clientsCount(items.size());
+            items.forEach(one -> to.next().clientId(one.clientId()).calls(one.calls()));
             return page.encodedLength();
         }
     }

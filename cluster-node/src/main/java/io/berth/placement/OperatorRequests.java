@@ -273,6 +273,16 @@ public final class OperatorRequests {
         }
     }
 
+    /** Lists the clients that hold calls back, from a cursor on. */
+    public record ListHeldCalls(long sessionId, long correlationId, long cursor)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(69, timestampNs).add(sessionId).add(correlationId).add(cursor);
+            log.core.bookingQueries.listHeld(sessionId, correlationId, cursor);
+        }
+    }
+
     /** Lists open invocations from a cursor on. */
     public record ListInvocations(long sessionId, long correlationId, long cursor)
             implements IngressMessage {

@@ -200,6 +200,7 @@ class EgressPublisherTest {
         addRange(all, 61, 69);
         addRange(all, 72, 73);
         addRange(all, 101, 109);
+        all.add(116);
         assertEquals(all, templates);
     }
 

@@ -16,10 +16,12 @@ import io.berth.schemas.protocol.DescribePolicyEncoder;
 import io.berth.schemas.protocol.DrainWorkerEncoder;
 import io.berth.schemas.protocol.EvacuateZoneEncoder;
 import io.berth.schemas.protocol.ForgetWorkerEncoder;
+import io.berth.schemas.protocol.HeldCallsEncoder;
 import io.berth.schemas.protocol.InitialiseCellEncoder;
 import io.berth.schemas.protocol.InvokeEncoder;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.ListFunctionsEncoder;
+import io.berth.schemas.protocol.ListHeldCallsEncoder;
 import io.berth.schemas.protocol.ListInvocationsEncoder;
 import io.berth.schemas.protocol.ListTenantsEncoder;
 import io.berth.schemas.protocol.ListWorkersEncoder;
@@ -222,6 +224,20 @@ final class InboundSamples {
 
     private static void bookings(final Map<String, byte[]> samples) {
         samples.put("bookingUse", bytes(bookingUse()));
+        samples.put(
+                "listHeldCalls",
+                bytes(
+                        new ListHeldCallsEncoder()
+                                .wrapAndApplyHeader(buffer(), 0, HEADER)
+                                .correlationId(1)
+                                .cursor(2)));
+        samples.put(
+                "heldCalls",
+                bytes(
+                        new HeldCallsEncoder()
+                                .wrapAndApplyHeader(buffer(), 0, HEADER)
+                                .clientId(1)
+                                .calls(2)));
         samples.put(
                 "setLease",
                 bytes(

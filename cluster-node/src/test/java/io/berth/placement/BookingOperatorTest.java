@@ -227,4 +227,27 @@ class BookingOperatorTest {
         }
         assertEquals(Set.of(24L, 25L, 26L, 27L, 28L, 29L), seconds);
     }
+
+    // ---- calls that clients hold back
+
+    private List<Object> held() {
+        cell.out.clear();
+        send(new OperatorRequests.ListHeldCalls(Cell.ADMIN, 1, 0));
+        return cell.out.listed("heldCallsPage");
+    }
+
+    @Test
+    void shouldShowWhatAClientHoldsBackUntilItSaysNoneOrNothing() {
+        send(new ClientRequests.HeldCalls(client.session, client.id, 64));
+        send(new ClientRequests.HeldCalls(cell.newSession(), client.id, 9));
+        restart();
+        cell.pass(2_900);
+        assertEquals(List.of(new OperatorPages.HeldCallsDescription(client.id, 64)), held());
+        cell.pass(100);
+        assertEquals(List.of(), held());
+
+        send(new ClientRequests.HeldCalls(client.session, client.id, 5));
+        send(new ClientRequests.HeldCalls(client.session, client.id, 0));
+        assertEquals(List.of(), held());
+    }
 }

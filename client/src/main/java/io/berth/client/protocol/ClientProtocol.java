@@ -41,6 +41,7 @@ public final class ClientProtocol {
     private final ResponseHandler responses;
     private final WorkerMessages workers;
     private final CallQueue queue;
+    private final HeldCallsReport heldCalls;
     private final ClientGoodbyeEncoder goodbye = new ClientGoodbyeEncoder();
     private boolean goodbyePending;
 
@@ -73,6 +74,7 @@ public final class ClientProtocol {
         booked = new BookedRuns(core, sender);
         responses = new ResponseHandler(core, sender, completer, acks, booked);
         workers = new WorkerMessages(responses);
+        heldCalls = new HeldCallsReport(core);
         queue = new CallQueue(core, sender, completer, responses, booked, hold);
     }
 
@@ -188,6 +190,7 @@ public final class ClientProtocol {
             queue.pollSlots(nowNs);
             queue.pollCalls(nowNs);
             sender.sendResyncs(nowNs);
+            heldCalls.poll(nowNs);
         }
         return work + queue.startQueued(nowNs);
     }

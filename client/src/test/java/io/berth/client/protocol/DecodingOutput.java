@@ -4,15 +4,21 @@ import io.berth.schemas.protocol.CancelDecoder;
 import io.berth.schemas.protocol.ClientGoodbyeDecoder;
 import io.berth.schemas.protocol.ClientHelloDecoder;
 import io.berth.schemas.protocol.ClientResyncDecoder;
+import io.berth.schemas.protocol.HeldCallsDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
 import io.berth.wire.StructureCheck;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.DirectBuffer;
 
 /** Decodes what a client says to the balancer. */
 public abstract class DecodingOutput implements ClientOutput {
+    /** What each HeldCalls said. */
+    final List<Long> heldCalls = new ArrayList<>();
+
     private final StructureCheck structure = StructureCheck.protocol();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
@@ -38,6 +44,12 @@ public abstract class DecodingOutput implements ClientOutput {
                     onResolve(new ResolveFunctionDecoder().wrapAndApplyHeader(message, 0, header));
             case ClientGoodbyeDecoder.TEMPLATE_ID ->
                     onGoodbye(new ClientGoodbyeDecoder().wrapAndApplyHeader(message, 0, header));
+            case HeldCallsDecoder.TEMPLATE_ID ->
+                    isTaken()
+                            && heldCalls.add(
+                                    new HeldCallsDecoder()
+                                            .wrapAndApplyHeader(message, 0, header)
+                                            .calls());
             default -> throw new AssertionError("no message of a client: " + templateId);
         };
     }

@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.schemas.snapshot.BookingClientsEncoder;
 import io.berth.schemas.snapshot.ClientsEncoder;
 
 /** Clients and their sessions. */
@@ -51,6 +52,16 @@ public final class ClientTable extends RecordTable {
 
     /** Where its deadline is in the heap. */
     static final IntColumn DEADLINE_PLACE = ROW.index();
+
+    static {
+        ROW.sinceLevel2(new BookingClientsEncoder());
+    }
+
+    /** Calls that wait in the client, as it last told. No decision depends on it. */
+    public static final IntColumn HELD_CALLS = ROW.int32("heldCalls");
+
+    /** Cluster time until which these are shown; 0: there are none. */
+    public static final LongColumn HELD_UNTIL_NS = ROW.word("heldUntilNs");
 
     ClientTable() {
         super(ROW);

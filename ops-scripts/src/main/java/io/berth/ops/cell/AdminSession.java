@@ -8,6 +8,7 @@ import io.berth.client.CellStatus;
 import io.berth.client.DigestMarkInfo;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
+import io.berth.client.HeldCallsInfo;
 import io.berth.client.InvocationInfo;
 import io.berth.client.PolicyInfo;
 import io.berth.client.PolicySettings;
@@ -69,7 +70,7 @@ public class AdminSession implements AutoCloseable {
 
     /** Throws one line where the cell is below the feature level of bookings. */
     public void checkBookings(final String option) {
-        if (!asking("ask for the policy", client::knowsBookings)) {
+        if (!asking("ask for the status", client::knowsBookings)) {
             throw new CheckFailed(option + " needs feature level 2: see berth cluster status");
         }
     }
@@ -184,6 +185,11 @@ public class AdminSession implements AutoCloseable {
     /** Every open invocation. */
     public List<InvocationInfo> listInvocations() {
         return asking("list invocations", client::listInvocations);
+    }
+
+    /** Every client that holds calls back. */
+    public List<HeldCallsInfo> listHeldCalls() {
+        return asking("list held calls", client::listHeldCalls);
     }
 
     /** One open invocation; null: it has ended, or never was. */

@@ -4,6 +4,7 @@ import io.berth.client.CellEpochInfo;
 import io.berth.client.CellStatus;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
+import io.berth.client.HeldCallsInfo;
 import io.berth.client.InvocationInfo;
 import io.berth.client.PolicyInfo;
 import io.berth.client.TenantInfo;
@@ -182,6 +183,13 @@ public final class Reports {
             return "new";
         }
         return booking.running() ? "running" : "idle";
+    }
+
+    /** Calls that a client holds back. */
+    public static Map<String, Object> of(final HeldCallsInfo held) {
+        final Map<String, Object> map = fields(held);
+        map.replace("clientId", Long.toUnsignedString(held.clientId()));
+        return map;
     }
 
     /** The counts of the state. */

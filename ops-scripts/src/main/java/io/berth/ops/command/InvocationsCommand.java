@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.client.HeldCallsInfo;
 import io.berth.client.InvocationInfo;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
@@ -97,7 +98,24 @@ public final class InvocationsCommand {
             } else {
                 print(invocations);
             }
-            return Map.of("invocations", invocations.stream().map(Reports::of).toList());
+            final List<HeldCallsInfo> held =
+                    cell.listHeldCalls().stream()
+                            .filter(one -> isWanted(one, invocations))
+                            .toList();
+            for (final HeldCallsInfo one : held) {
+                out.printf(
+                        "client %s holds back %d more, over all its functions, as it last told%n",
+                        Long.toUnsignedString(one.clientId()), one.calls());
+            }
+            final Map<String, Object> report = new LinkedHashMap<>();
+            report.put("invocations", invocations.stream().map(Reports::of).toList());
+            report.put("heldBack", held.stream().map(Reports::of).toList());
+            return report;
+        }
+
+        private boolean isWanted(final HeldCallsInfo held, final List<InvocationInfo> shown) {
+            return tenant == null && function == null
+                    || shown.stream().anyMatch(one -> one.clientId() == held.clientId());
         }
 
         private boolean isWanted(final InvocationInfo invocation) {
