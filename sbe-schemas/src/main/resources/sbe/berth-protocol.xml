@@ -464,7 +464,7 @@
       <field name="busyNs" id="9" type="uint64" description="run time of the runs that ended since the message before"/>
       <field name="lastRun" id="10" type="uint64" description="last run number that began"/>
       <field name="runs" id="11" type="uint32" description="runs that ended since the message before"/>
-      <field name="running" id="12" type="BooleanType" description="TRUE: a run goes on now"/>
+      <field name="running" id="12" type="BooleanType" description="TRUE: runs took at least half of its last second"/>
     </group>
   </sbe:message>
 
@@ -955,7 +955,7 @@
     <field name="completed" id="4" type="uint64" description="runs so far under bookings that ended COMPLETED"/>
     <field name="failed" id="5" type="uint64" description="those that ended otherwise"/>
     <field name="held" id="6" type="uint32" description="slots that bookings hold"/>
-    <field name="running" id="7" type="uint32" description="those in which a run went on when their workers last told"/>
+    <field name="running" id="7" type="uint32" description="those that were running most of the time when their workers last told"/>
   </sbe:message>
   <sbe:message name="FunctionBookings" id="113" sinceVersion="2" description="Before a FunctionPage: the bookings of its functions; not numbered, so that who does not know it misses nothing">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
@@ -963,7 +963,7 @@
     <group name="functions" id="3" dimensionType="groupOfAtMost24" description="those of the page">
       <field name="functionId" id="4" type="uint64" description="function id"/>
       <field name="held" id="5" type="uint32" description="slots that bookings hold"/>
-      <field name="running" id="6" type="uint32" description="those in which a run went on when their workers last told"/>
+      <field name="running" id="6" type="uint32" description="those that were running most of the time when their workers last told"/>
       <field name="mode" id="7" type="BookingMode" description="as in SetBookings"/>
       <field name="allowed" id="8" type="BooleanType" description="TRUE: mode and time limit allow bookings"/>
     </group>
@@ -974,7 +974,7 @@
     <group name="bookings" id="3" dimensionType="groupOfAtMost24" description="those of the page">
       <field name="invocationId" id="4" type="uint64" description="invocation id"/>
       <field name="lastRun" id="5" type="uint64" description="last run number that had begun when its worker last told; 0: it has not told yet"/>
-      <field name="running" id="6" type="BooleanType" description="TRUE: a run went on then"/>
+      <field name="running" id="6" type="BooleanType" description="TRUE: it was running most of the time then"/>
       <field name="ending" id="7" type="BooleanType" description="TRUE: its worker was told to end it"/>
     </group>
   </sbe:message>

@@ -449,7 +449,7 @@
       <field name="recallPeer" id="5" type="int32" description="index of the call for which the booking is recalled, or of the booking recalled last for the call; -1: none"/>
       <field name="nextRecall" id="6" type="int32" description="index of the booking recalled before for the same call; -1: none"/>
       <field name="lastRun" id="7" type="int32" description="last run number of which its worker has told"/>
-      <field name="running" id="8" type="int32" description="1: a run went on when its worker last told"/>
+      <field name="running" id="8" type="int32" description="1: it was running most of the time when its worker last told"/>
       <field name="spilled" id="9" type="int32" description="1: granted beyond the provisioned sandboxes"/>
     </group>
   </sbe:message>

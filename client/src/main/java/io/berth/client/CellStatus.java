@@ -39,7 +39,7 @@ public record CellStatus(
      * The bookings of the cell. All but {@code held} is what workers tell once a second.
      *
      * @param held slots that bookings hold; they are part of {@code inFlight}.
-     * @param running those in which a run went on when their workers last told.
+     * @param running those that were running most of the time when their workers last told.
      * @param laterRuns runs so far after the first of their booking: they are part of {@code
      *     warmPlacements}, and cost no entry of the log.
      * @param completed runs so far that ended COMPLETED; they are part of the cell's {@code

@@ -33,8 +33,8 @@ public record FunctionInfo(
      * @param mode what {@link AdminClient#setBookings} sets.
      * @param allowed whether mode and time limit allow bookings.
      * @param held slots that they hold; these are part of {@code inFlight} and {@code busy}.
-     * @param running those in which a run went on when their workers last told, as they do once a
-     *     second.
+     * @param running those that were running most of the time when their workers last told, as they
+     *     do once a second.
      */
     public record Bookings(BookingMode mode, boolean allowed, int held, int running) {}
 

@@ -53,7 +53,7 @@ public record InvocationInfo(
      *
      * @param lastRun number of the last run that had begun when its worker last told; 0: it has not
      *     told yet.
-     * @param running whether a run went on then.
+     * @param running whether it was running most of the time then.
      * @param ending whether its worker was told to end it.
      */
     public record Booking(long lastRun, boolean running, boolean ending) {}

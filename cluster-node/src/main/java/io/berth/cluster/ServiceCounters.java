@@ -57,7 +57,7 @@ public final class ServiceCounters implements AutoCloseable {
         NEWEST_FEATURE_LEVEL("berth-newest-feature-level"),
         /** Slots that bookings hold. */
         BOOKINGS_HELD("berth-bookings-held"),
-        /** Bookings under which a run went on when their workers last told. */
+        /** Bookings that were running most of the time when their workers last told. */
         BOOKINGS_RUNNING("berth-bookings-running"),
         /** Runs under bookings that have ended, as far as their workers have told. */
         BOOKED_RUNS("berth-booked-runs");

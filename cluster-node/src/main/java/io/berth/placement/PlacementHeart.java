@@ -56,7 +56,7 @@ public interface PlacementHeart {
     /** Slots that bookings hold. */
     int bookingsHeld();
 
-    /** Bookings under which a run went on when their workers last told. */
+    /** Bookings that were running most of the time when their workers last told. */
     int bookingsRunning();
 
     /** Runs under bookings that have ended, as far as their workers have told. */

@@ -201,7 +201,7 @@ public final class WorkerRequests {
         /** Last run number that began. */
         public long lastRun;
 
-        /** Whether a run goes on. */
+        /** Whether runs took at least half of its last second. */
         public boolean running;
 
         private void addTo(final StateDigest digest) {

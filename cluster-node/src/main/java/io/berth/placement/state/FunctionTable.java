@@ -246,7 +246,7 @@ public final class FunctionTable extends RecordTable {
     /** Slots that bookings hold. */
     public static final IntColumn BOOKED = ROW.bits(21);
 
-    /** Those in which a run went on when their workers last told. */
+    /** Those that were running most of the time when their workers last told. */
     public static final IntColumn BOOKED_RUNNING = ROW.bits(21);
 
     /** Bookings that are not open any more: no further run begins in their slots. */

@@ -121,7 +121,7 @@ public final class InvocationTable extends RecordTable {
     /** Last run number of which the worker of the booking has told. */
     public static final IntColumn LAST_RUN = ROW.bits("lastRun", 31);
 
-    /** 1: a run went on under the booking when its worker last told. */
+    /** 1: it was running most of the time when its worker last told. */
     public static final IntColumn RUNNING = ROW.bits("running", 1);
 
     /** 1: the booking was granted beyond the provisioned sandboxes. */

@@ -83,12 +83,12 @@ public final class OpenBookings {
         return granted;
     }
 
-    /** Those in which a run went on when their workers last told. */
+    /** Those that were running most of the time when their workers last told. */
     public int running() {
         return running;
     }
 
-    /** Whether a run goes on under the booking, by the word of its worker. */
+    /** Whether the booking is running most of the time, by the word of its worker. */
     public void setRunning(final int booking, final boolean isRunning) {
         final int now = isRunning ? 1 : 0;
         runningChanged(booking, now - invocations.get(booking, InvocationTable.RUNNING));

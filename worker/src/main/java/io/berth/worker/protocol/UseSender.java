@@ -19,6 +19,10 @@ final class UseSender {
     private final Registration registration;
     private final BookingUseEncoder message = new BookingUseEncoder();
     private final ArrayList<Booking> untold = new ArrayList<>();
+
+    /** Of these the next message says something else, even if no run begins or ends. */
+    private final ArrayList<Booking> changing = new ArrayList<>();
+
     private boolean isRequested;
     private long sentNs;
 
@@ -70,23 +74,28 @@ final class UseSender {
 
     int poll(final long nowNs) {
         // A worker that leaves may not have another second.
-        final boolean isTime = registration.draining || nowNs - sentNs >= INTERVAL_NS;
+        final boolean isTime =
+                nowNs - sentNs >= INTERVAL_NS
+                        || registration.draining && registration.counts.bookingsHeld == 0;
         if (!isRequested && (untold.isEmpty() || !isTime)) {
             return 0;
         }
         int sent = 0;
         do {
-            if (!send()) {
+            if (!send(nowNs)) {
                 return sent;
             }
             sent++;
         } while (!untold.isEmpty());
+        while (!changing.isEmpty()) {
+            add(changing.remove(changing.size() - 1));
+        }
         isRequested = false;
         sentNs = nowNs;
         return sent;
     }
 
-    private boolean send() {
+    private boolean send(final long nowNs) {
         final int first = Math.max(0, untold.size() - MAX_BOOKINGS);
         final BookingUseEncoder.BookingsEncoder group =
                 message.wrapAndApplyHeader(registration.buffer, 0, registration.header)
@@ -104,7 +113,8 @@ final class UseSender {
                     .busyNs(booking.busyNs)
                     .runs(booking.runs)
                     .lastRun(booking.lastRun)
-                    .running(booking.isRunning() ? BooleanType.TRUE : BooleanType.FALSE);
+                    .running(
+                            isMostlyRunning(nowNs, booking) ? BooleanType.TRUE : BooleanType.FALSE);
         }
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
         if (!registration.output.sendBookingUse(registration.buffer, length)) {
@@ -112,10 +122,23 @@ final class UseSender {
         }
         for (int i = untold.size() - 1; i >= first; i--) {
             final Booking booking = untold.remove(i);
+            if (isMostlyRunning(nowNs, booking) != booking.isRunning()) {
+                changing.add(booking);
+            }
             booking.isUntold = false;
             booking.busyNs = 0;
             booking.runs = 0;
         }
         return true;
+    }
+
+    /**
+     * Whether runs took at least half of its last second. Whether one goes on now says little: this
+     * thread is awake when one has just begun or ended.
+     */
+    private boolean isMostlyRunning(final long nowNs, final Booking booking) {
+        final long spanNs = Math.min(INTERVAL_NS, nowNs - booking.firstRunNs);
+        final long goingOnNs = booking.isRunning() ? nowNs - booking.slot.begunNs : 0;
+        return !booking.isOver() && booking.busyNs + goingOnNs >= spanNs / 2;
     }
 }

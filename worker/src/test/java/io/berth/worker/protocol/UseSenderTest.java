@@ -2,6 +2,7 @@ package io.berth.worker.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,8 @@ class UseSenderTest {
     void shouldTellHeldFromRunning() {
         worker.timeoutNs = 10_000 * WorkerFixture.MS;
         worker.run(1, 10, 1);
-        worker.after(500).ended(1, 10);
-        worker.after(500).ackAll();
+        worker.after(400).ended(1, 10);
+        worker.after(600).ackAll();
         assertFalse(told().running());
         assertEquals(List.of(1L, 0L, 1L), counts());
 
@@ -60,5 +61,20 @@ class UseSenderTest {
         worker.protocol.drain(worker.nowNs);
         worker.after(1);
         assertEquals(List.of(0L, 1L, 0L), worker.sums);
+    }
+
+    @Test
+    void shouldGoByTheLastSecondAndNotByTheMoment() {
+        worker.timeoutNs = 10_000 * WorkerFixture.MS;
+        worker.run(1, 10, 1);
+        worker.after(990).ended(1, 10);
+        worker.after(10).ackAll();
+        assertTrue(told().running(), "between two runs");
+
+        worker.after(900).run(1, 10, 2);
+        worker.after(100).ackAll();
+        assertFalse(told().running(), "a run has only just begun");
+        worker.after(1_000);
+        assertTrue(told().running(), "it goes on");
     }
 }
