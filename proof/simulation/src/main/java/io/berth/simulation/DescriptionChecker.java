@@ -13,13 +13,16 @@ import java.util.List;
 final class DescriptionChecker {
     private final KnownLimits limits;
     private final KnownFleet fleet;
+    private final ShownBookings bookings;
 
     DescriptionChecker(final KnownLimits limits, final KnownFleet fleet) {
         this.limits = limits;
         this.fleet = fleet;
+        bookings = new ShownBookings(limits);
     }
 
     void onStep(final Step step) {
+        bookings.onStep(step);
         for (final Call output : step.outputs()) {
             switch (output.name()) {
                 case "functionPage" ->
@@ -186,7 +189,7 @@ final class DescriptionChecker {
                 shown + " for " + one + " to " + other);
     }
 
-    private static void check(final boolean right, final Object shown, final Object there) {
+    static void check(final boolean right, final Object shown, final Object there) {
         if (!right) {
             throw new CheckFailure("shows what is not so: " + shown + ", there is " + there);
         }

@@ -182,10 +182,13 @@ final class Faults {
         final long frozenNs = random.between(2 * LEASE_SURELY_OVER_NS, 60 * SECOND);
         final long life = frozen.life();
         frozen.stall(frozenNs);
+        final long afterNs = random.between(LEASE_SURELY_OVER_NS, frozenNs - SECOND);
         time.after(
-                random.between(LEASE_SURELY_OVER_NS, frozenNs - SECOND),
+                afterNs,
                 () -> {
-                    if (frozen.life() == life && frozen.isStalled()) {
+                    if (frozen.life() == life
+                            && frozen.isStalled()
+                            && afterNs > world.operator.longestLeaseNs() + SECOND) {
                         world.follow(frozen).start();
                     }
                 });

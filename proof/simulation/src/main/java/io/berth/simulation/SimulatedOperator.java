@@ -15,6 +15,7 @@ import io.berth.placement.OperatorRequests.EvacuateZone;
 import io.berth.placement.OperatorRequests.ForgetWorker;
 import io.berth.placement.OperatorRequests.InitialiseCell;
 import io.berth.placement.OperatorRequests.ListFunctions;
+import io.berth.placement.OperatorRequests.ListHeldCalls;
 import io.berth.placement.OperatorRequests.ListInvocations;
 import io.berth.placement.OperatorRequests.ListTenants;
 import io.berth.placement.OperatorRequests.ListWorkers;
@@ -22,11 +23,14 @@ import io.berth.placement.OperatorRequests.MarkDigest;
 import io.berth.placement.OperatorRequests.QueryStatus;
 import io.berth.placement.OperatorRequests.RaiseCellEpoch;
 import io.berth.placement.OperatorRequests.RestoreZone;
+import io.berth.placement.OperatorRequests.SetBookings;
+import io.berth.placement.OperatorRequests.SetLease;
 import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.OperatorRequests.UndrainWorker;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.state.CellSettings;
+import io.berth.schemas.protocol.BookingMode;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -39,6 +43,7 @@ final class SimulatedOperator extends SimulatedProcess {
     private long correlationId;
     private boolean initialised;
     private CellSettings cell;
+    private long longestLeaseNs;
 
     SimulatedOperator(final World world) {
         super("operator", world.time, world.random("operator"), world.trace, world.cluster);
@@ -85,6 +90,37 @@ final class SimulatedOperator extends SimulatedProcess {
         }
         world.workload.drawingFrom(act);
         actAtRandom(act.below(100), act);
+        if (world.settings.bookings() && world.settings.mix() != Mix.SCARCE) {
+            actOnBookings(act.below(100), act);
+        }
+    }
+
+    /** The longest lease that was ever asked for; 0: none. */
+    long longestLeaseNs() {
+        return longestLeaseNs;
+    }
+
+    /** Beside every other act. Some leases are out of range. */
+    private void actOnBookings(final int act, final SimulationRandom random) {
+        final long session = session().id;
+        final long id = ++correlationId;
+        if (act < 20) {
+            final String name = world.functions.any(random);
+            final BookingMode mode = BookingMode.get((short) random.below(3));
+            send(
+                    log ->
+                            log.receive(
+                                    0,
+                                    new SetBookings(
+                                            session, id, World.tenantOf(name), name, mode)));
+        } else if (act < 35) {
+            final long leaseNs =
+                    random.perMille(400) ? cell().leaseNs() : random.between(SECOND, 32 * SECOND);
+            longestLeaseNs = Math.max(longestLeaseNs, leaseNs);
+            send(log -> log.receive(0, new SetLease(session, id, leaseNs)));
+        } else if (act < 50) {
+            send(log -> log.receive(0, new ListHeldCalls(session, id, 0)));
+        }
     }
 
     private void actAtRandom(final int act, final SimulationRandom random) {

@@ -22,9 +22,13 @@ import java.util.List;
 
 /** Reads the entries of the log to the twin: who is heard, and what each command changes. */
 final class EntryReader {
+    private static final long LONGEST_LEASE_NS = 30_000_000_000L;
+    private static final long RENEW_NS = 250_000_000L;
+
     private final NaiveCell cell;
     private final Admission admission;
     private final Hellos hellos;
+    private long leaseRaisedNs;
 
     EntryReader(final NaiveCell cell, final Admission admission) {
         this.cell = cell;
@@ -78,13 +82,16 @@ final class EntryReader {
 
     private void ofOperator(final Call command, final Call result) {
         final String reason = result.argument("reason").toString();
-        if (reason.startsWith("TOO_MANY") || reason.equals("INVALID_ARGUMENT")) {
+        if (reason.startsWith("TOO_MANY")
+                || reason.equals("INVALID_ARGUMENT") && !command.name().equals("setLease")) {
             return;
         }
         final String expected =
                 switch (command.name()) {
                     case "createFunction" -> createFunction(command, result);
                     case "deleteFunction" -> deleteFunction(command);
+                    case "setBookings" -> setBookings(command);
+                    case "setLease" -> setLease(command.number("leaseNs"));
                     case "setTenant" -> setTenant(command, result);
                     case "setPolicy" -> {
                         cell.change(command.<PolicySettings>argument("policy"));
@@ -136,6 +143,24 @@ final class EntryReader {
             return "UNKNOWN_FUNCTION";
         }
         cell.delete(function);
+        return "NONE";
+    }
+
+    private String setBookings(final Call command) {
+        final Function function =
+                cell.function(command.argument("tenant"), command.argument("name"));
+        if (function == null) {
+            return "UNKNOWN_FUNCTION";
+        }
+        function.bookings = command.argument("mode");
+        return "NONE";
+    }
+
+    private String setLease(final long leaseNs) {
+        if (leaseNs < cell.settings.leaseNs() || leaseNs > LONGEST_LEASE_NS) {
+            return "INVALID_ARGUMENT";
+        }
+        leaseRaisedNs = leaseNs - cell.settings.leaseNs();
         return "NONE";
     }
 
@@ -196,6 +221,7 @@ final class EntryReader {
             cell.expected.add("unknown client " + command.number("clientId"));
         } else if (client.sessionId == command.number("sessionId")) {
             switch (command.name()) {
+                case "heldCalls" -> {} // decides nothing
                 case "clientGoodbye" -> cell.goodbye(client);
                 case "beginClientResync" ->
                         entry.stream()
@@ -309,6 +335,14 @@ final class EntryReader {
 
     private void acknowledge(final Worker worker) {
         cell.command(worker, "ack " + worker.lastEventApplied);
+        final long untilNs =
+                cell.nowNs + cell.settings.workerShortGraceNs() + leaseRaisedNs * 65 / 64;
+        if (leaseRaisedNs > 0
+                && worker.takesBookings
+                && untilNs >= worker.leasedUntilNs + RENEW_NS) {
+            worker.leasedUntilNs = untilNs;
+            cell.command(worker, "lease " + (cell.settings.leaseNs() + leaseRaisedNs));
+        }
     }
 
     /** Each number once, and none above a gap. */

@@ -79,7 +79,7 @@ final class NaiveCell extends NaiveSweeps {
             if (worker.isConnected()) {
                 look(worker.lastHeardNs + settings.workerSilenceNs(), () -> disconnect(worker));
             } else if (!worker.isDead()) {
-                look(worker.graceEndsNs, () -> declareDead(worker));
+                look(Math.max(worker.graceEndsNs, worker.leasedUntilNs), () -> declareDead(worker));
             }
         }
         for (final Client client : clients.values()) {

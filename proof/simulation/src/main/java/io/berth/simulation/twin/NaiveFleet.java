@@ -2,6 +2,7 @@ package io.berth.simulation.twin;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.PolicySettings;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.twin.NaiveRecords.Booking;
 import io.berth.simulation.twin.NaiveRecords.Box;
@@ -21,7 +22,7 @@ abstract class NaiveFleet extends NaiveState {
     private static final long MAX_BACKOFF_NS = 5_000_000_000L;
     private static final long NO_DEADLINE = Long.MAX_VALUE;
 
-    /** Functions that may run for longer have no bookings. */
+    /** Functions that may run for longer have no bookings by default. */
     private static final long LONGEST_BOOKED_NS = 60_000_000_000L;
 
     final Map<Integer, Long> evacuatedUntilNs = new TreeMap<>();
@@ -305,6 +306,12 @@ abstract class NaiveFleet extends NaiveState {
 
     // ---- grants and starts, followed
 
+    static boolean allowsBookings(final Function function) {
+        return function.bookings == BookingMode.ON
+                || function.bookings == BookingMode.AUTO
+                        && function.settings.timeoutNs() <= LONGEST_BOOKED_NS;
+    }
+
     void grant(final Invocation invocation, final Box box, final long token) {
         leaveQueue(invocation);
         invocation.placed = true;
@@ -312,7 +319,7 @@ abstract class NaiveFleet extends NaiveState {
         invocation.token = token;
         invocation.grantedAtNs = nowNs;
         invocation.booking =
-                invocation.mayBook && box.worker.takesBookings && box.timeoutNs <= LONGEST_BOOKED_NS
+                invocation.mayBook && box.worker.takesBookings && allowsBookings(box.function)
                         ? Booking.UNHEARD
                         : Booking.NO;
         box.state = SandboxState.BUSY;

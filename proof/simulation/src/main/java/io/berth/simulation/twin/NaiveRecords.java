@@ -1,6 +1,7 @@
 package io.berth.simulation.twin;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
 import java.util.ArrayList;
@@ -72,6 +73,7 @@ final class NaiveRecords {
         final Tenant tenant;
         final Set<Box> boxes = new LinkedHashSet<>();
         FunctionSettings settings;
+        BookingMode bookings = BookingMode.AUTO;
         int version;
         boolean deleted;
         boolean wasProvisioned;
@@ -242,6 +244,9 @@ final class NaiveRecords {
 
         /** It has said so in this registration. */
         boolean takesBookings;
+
+        /** It is not dead before its last long lease is surely over. */
+        long leasedUntilNs;
 
         NaiveReport report = new NaiveReport(0, 0, 0);
 

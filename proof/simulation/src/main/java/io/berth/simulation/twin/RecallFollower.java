@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Whose booking ends for whom (rule 47). The real one chooses, as it alone knows for which call it
@@ -61,11 +62,15 @@ final class RecallFollower {
     /** The entry is applied, and no grant of it followed yet. */
     void begin() {
         waited.clear();
+        final Map<Function, Boolean> isAbove = new HashMap<>();
         for (final Invocation one : cell.open.values()) {
             if (!one.placed) {
                 waited.add(one);
             } else if (one.isBooking()) {
                 one.isChosen |= isToEndForGood(one);
+                one.isChosen |=
+                        isAbove.computeIfAbsent(
+                                one.function, f -> isAboveLimit(f, box -> box.held));
                 one.isRecallUnclear |= one.isRecalled && !one.box.worker.isConnected();
             }
         }
@@ -215,7 +220,33 @@ final class RecallFollower {
     // ---- for good
 
     private static boolean isToEndForGood(final Invocation booking) {
-        return booking.box.isStale() || booking.function.isOff() || booking.box.worker.isDraining();
+        return booking.box.isStale()
+                || booking.function.isOff()
+                || !NaiveFleet.allowsBookings(booking.function)
+                || booking.box.worker.isDraining();
+    }
+
+    /** Whether such sandboxes are more than its reservation allows, or the pool that it shares. */
+    private boolean isAboveLimit(final Function function, final Predicate<Box> counts) {
+        long left =
+                function.isReserved()
+                        ? function.settings.reservedConcurrency()
+                        : function.tenant.limit - cell.reserved(function.tenant, null);
+        for (final Function other : function.tenant.functions) {
+            if (other == function || !other.isReserved() && !function.isReserved()) {
+                for (final Box box : other.boxes) {
+                    left -= counts.test(box) ? 1 : 0;
+                }
+            }
+        }
+        return left < 0;
+    }
+
+    private static boolean goesOn(final Box box) {
+        return box.holder != null
+                && box.holder.isBooking()
+                && !box.holder.isToEnd()
+                && box.worker.isConnected();
     }
 
     /** A run that outlasts its booking is stopped, when the real one says. */
@@ -260,9 +291,10 @@ final class RecallFollower {
         }
     }
 
-    private static boolean isOpenForGood(final Invocation one) {
+    private boolean isOpenForGood(final Invocation one) {
         return one.booking != Booking.NO
-                && isToEndForGood(one)
+                && (isToEndForGood(one)
+                        || one.isChosen && isAboveLimit(one.function, RecallFollower::goesOn))
                 && !one.revoking
                 && one.cancelling != Cancelling.SENT
                 && one.box.worker.isConnected()

@@ -114,6 +114,7 @@ final class Reconciler {
                                 message.number("lastCommandIssued");
                 case "clientUnknown" -> actual.add("unknown client " + message.number("clientId"));
                 case "workerUnknown" -> actual.add("unknown worker " + message.number("workerId"));
+                case "longLease" -> actual.add(workerText(message, "lease ", "leaseNs"));
                 case "workerAck" -> actual.add(workerText(message, "ack ", "lastEventApplied"));
                 default -> {
                     if (message.has("commandNumber") && isNew(message)) {

@@ -80,8 +80,8 @@ final class WorkerMoves {
         for (final Box box : worker.boxes.values()) {
             if (box.held && use.bookings.size() < MOST_BOOKINGS && random.nextInt(3) > 0) {
                 final int runs = random.nextInt(40);
-                final int failures = random.nextInt(runs + 1);
-                use.add(box.id, box.token, runs * random.nextInt(20) * MS, runs, failures);
+                final int lastRun = random.nextInt(runs + 1);
+                use.add(box.id, box.token, runs * random.nextInt(20) * MS, runs, lastRun);
             }
         }
         entry.receive(use);
