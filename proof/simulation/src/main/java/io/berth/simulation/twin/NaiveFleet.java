@@ -315,6 +315,7 @@ abstract class NaiveFleet extends NaiveState {
     void grant(final Invocation invocation, final Box box, final long token) {
         leaveQueue(invocation);
         invocation.placed = true;
+        invocation.brieflyUntilNs = Long.MAX_VALUE;
         invocation.box = box;
         invocation.token = token;
         invocation.grantedAtNs = nowNs;
