@@ -1,6 +1,8 @@
 package io.berth.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.AdminClient;
@@ -10,10 +12,15 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.ops.Await;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.schemas.protocol.BookingMode;
+import io.berth.schemas.protocol.RejectReason;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -63,6 +70,31 @@ class BookingCommandsTest {
             assertTrue(Await.until(LIMIT, () -> admin.status().completed() - before == ran.get()));
             fleet.awaitNothingHeld(LIMIT);
             fleet.assertSound();
+        }
+    }
+
+    @Test
+    void shouldNotWaitForAnswersThatAReleasedCellNeverGives() throws Exception {
+        try (Fleet fleet =
+                        Fleet.start(
+                                new LocalClusterContext()
+                                        .nodes(1)
+                                        .workers(1)
+                                        .nodeMain(ReleasedProcess.class.getName()));
+                AdminClient admin = AdminClient.connect(fleet.cluster.ingress(), LIMIT);
+                AdminSession session = AdminSession.connect(fleet.cluster.ingress())) {
+            reserve(admin, 3);
+
+            assertNull(admin.describeFunction(Fleet.TENANT, NAME).bookings());
+            assertEquals(List.of(), admin.listHeldCalls());
+            assertEquals(RejectReason.UNSUPPORTED_VERSION, admin.setLease(LIMIT).reason());
+            assertEquals(
+                    RejectReason.UNSUPPORTED_VERSION,
+                    admin.setBookings(Fleet.TENANT, NAME, BookingMode.ON).reason());
+            assertEquals(
+                    "--bookings needs feature level 2: see berth cluster status",
+                    assertThrows(CheckFailed.class, () -> session.checkBookings("--bookings"))
+                            .getMessage());
         }
     }
 
