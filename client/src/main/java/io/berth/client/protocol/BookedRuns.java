@@ -17,6 +17,9 @@ final class BookedRuns {
     /** A call without a request slot is overtaken by calls that are at most so much younger. */
     static final long OVERTAKEN_NS = 5_000_000L;
 
+    /** A worker that hears a leader has ended a booking that is idle for so long, in ns. */
+    private static final long OVERDUE_NS = 1_500_000_000L;
+
     private final ClientCore core;
     private final RequestSender sender;
 
@@ -98,6 +101,13 @@ final class BookedRuns {
         } else if (slot.isAsking && call.line != null) {
             call.line.onAccepted(call.request.payloadLength());
             begin(nowNs, call.line, call);
+        }
+    }
+
+    /** The balancer answers, yet the worker has not ended an idle booking: it may be dead. */
+    void onStillPlaced(final long nowNs, final RequestSlot slot) {
+        if (slot.phase == Phase.BOOKED && nowNs - slot.idleSinceNs >= OVERDUE_NS) {
+            sender.cancelOpen(nowNs, slot);
         }
     }
 

@@ -362,11 +362,12 @@ final class RequestSender {
         invoke.flags()
                 .previousEnded(slot.previousEnded && slot.sequence > 1)
                 .mayBook(slot.isAsking);
+        // Also where it does not leave: a leader that has stepped down takes nothing.
+        core.session.asked(nowNs);
         if (!core.ask(invoke.encodedLength())) {
             stuck = true;
             return;
         }
-        core.session.asked(nowNs);
         slot.pending &= ~RequestSlot.INVOKE;
         slot.invokedAtNs = slot.invokeLeft ? Alarm.NEVER : nowNs;
         if (slot.invokeLeft) {

@@ -71,6 +71,7 @@ final class ResponseHandler {
         }
         if ((slot.placed && token <= slot.placement.token) || slot.loggedEnd != null) {
             answered(nowNs, slot);
+            booked.onStillPlaced(nowNs, slot);
             return;
         }
         if (slot.placed) {

@@ -338,6 +338,21 @@ class BookingPoolTest {
     }
 
     @Test
+    void shouldSendNothingMoreToAWorkerThatDoesNotEndAnIdleBooking() {
+        world.book();
+        world.pass(1_000);
+        world.booked(1, 1, 100);
+        assertEquals(List.of(), out.take());
+        world.pass(2_600);
+        out.take();
+
+        world.booked(1, 1, 100);
+        world.invoke("b");
+
+        assertEquals(List.of("cancel 1/1", "invoke 2/1 flags=1"), world.said());
+    }
+
+    @Test
     void shouldReturnABookingThatNoCallHasUsed() {
         world.book();
         world.invoke("runs");

@@ -159,6 +159,14 @@ class ClientProtocolTest {
     }
 
     @Test
+    void shouldTellACallThatNobodyTookByItsDeadlineUnavailable() {
+        out.refusing = true;
+        world.invoke("a", false, 3_000);
+        world.pass(3_000);
+        assertEnd(ClientEnd.NOT_RUN, EndReason.UNAVAILABLE);
+    }
+
+    @Test
     void shouldTellACallThatNobodyAnsweredByItsDeadlineUnavailable() {
         world.invoke("a", false, 3_000);
         world.pass(3_000);
