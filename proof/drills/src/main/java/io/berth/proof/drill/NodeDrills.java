@@ -39,6 +39,7 @@ public final class NodeDrills {
     private static final Duration DEADLINE = Duration.ofSeconds(3);
     private static final Duration SLOT_TIME = Duration.ofSeconds(2);
     private static final long UNDER_WAY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LEASE_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
     private static final long LATE_LIMIT_MS = 500;
 
     /** Deadlines are rounded on their way through timers. */
@@ -82,7 +83,8 @@ public final class NodeDrills {
 
     private static void leaderLoss(final DrillContext ctx, final Signal signal) {
         final int rate = ctx.settings().ratePerSecond();
-        final DrillLoad load = ctx.steadyLoad(5);
+        final DrillLoad load = ctx.loggedLoad(ctx.shape());
+        final DrillLoad booked = ctx.steadyLoad(5);
         final SandboxCount sandboxes = SandboxCount.of(ctx.cluster());
         final NodeView leader = ctx.leader();
         final long strikeNs = ctx.strike(signal, ctx.cluster().node(leader.node()));
@@ -97,6 +99,8 @@ public final class NodeDrills {
                 load.longestGapMs(strikeNs, strikeNs + GAP_WINDOW_NS),
                 signal == Signal.TERM ? TERM_GAP_MS : killGapMs(ctx));
         ctx.measured("resent", load.counters().invokesResent());
+        ctx.checkAllRan(booked);
+        ctx.measured("bookedGapMs", booked.longestGapMs(strikeNs, strikeNs + GAP_WINDOW_NS));
         ctx.checkAllRan(load);
         ctx.checkNoneGone(sandboxes);
     }
@@ -124,7 +128,8 @@ public final class NodeDrills {
     private static void leaderStall(
             final DrillContext ctx, final Duration stall, final boolean wantsLateAnswers) {
         ctx.supervise();
-        final DrillLoad load = ctx.steadyLoad(3);
+        final DrillLoad load = ctx.loggedLoad(ctx.shape());
+        final DrillLoad booked = ctx.steadyLoad(3);
         final SandboxCount sandboxes = SandboxCount.of(ctx.cluster());
         long late = 0;
         long gapMs = 0;
@@ -132,7 +137,10 @@ public final class NodeDrills {
         do {
             round++;
             final DrillLoad burst =
-                    ctx.batch(ctx.shape().withRunTime(BURST_RUN), BURST, BURST_AFTER);
+                    ctx.batch(
+                            ctx.shape().withRunTime(BURST_RUN).withoutBookings(),
+                            BURST,
+                            BURST_AFTER);
             final long before = lateAnswers(ctx, load, burst);
             gapMs = Math.max(gapMs, stallOnce(ctx, stall, load, burst));
             // They come as soon as the leader goes on; where there are none, none will come.
@@ -144,6 +152,7 @@ public final class NodeDrills {
             ctx.step("round %d: %d late answers, dropped", round, lateNow);
         } while (wantsLateAnswers && late == 0 && round < MOST_ROUNDS);
         load.stop();
+        ctx.checkAllRan(booked);
         ctx.measured("rounds", round);
         ctx.measured("lateAnswersDropped", late);
         checkGap(ctx, gapMs, killGapMs(ctx));
@@ -312,7 +321,8 @@ public final class NodeDrills {
         final LocalCluster cluster = ctx.cluster();
         final int rate = ctx.settings().ratePerSecond();
         ctx.createFunction(ctx.name(), Duration.ofSeconds(10));
-        final DrillLoad load = ctx.load(ctx.shape().withDeadline(DEADLINE));
+        final DrillLoad booked = ctx.load(ctx.shape().withDeadline(DEADLINE));
+        final DrillLoad load = ctx.loggedLoad(ctx.shape().withDeadline(DEADLINE));
         load.awaitMoreEnds(3 * rate);
         final OpenWork work = new OpenWork(ctx, outage.plusSeconds(20), SLOT_TIME);
         final FleetIds ids = FleetIds.of(ctx, load);
@@ -342,6 +352,16 @@ public final class NodeDrills {
         ctx.measured("gapMs", load.longestGapMs(lostNs, System.nanoTime()));
         // What was decided at the moment of the loss may still be on its way.
         checkOutage(ctx, load, lostNs + UNDER_WAY_NS, backNs);
+        booked.stop();
+        ctx.checkNone(
+                booked.calls()
+                        .where(
+                                call ->
+                                        call.isOk()
+                                                && call.startedIn(
+                                                        lostNs + UNDER_WAY_NS + LEASE_NS, backNs)
+                                                && call.endNs() - backNs < 0),
+                "no booked call begins when the lease of its worker is over");
         work.checkDone();
         ctx.checkNoneGone(sandboxes);
     }
@@ -483,7 +503,8 @@ public final class NodeDrills {
     private static void rollingRestart(final DrillContext ctx) {
         final LocalCluster cluster = ctx.cluster();
         final int rate = ctx.settings().ratePerSecond();
-        final DrillLoad load = ctx.steadyLoad(3);
+        final DrillLoad load = ctx.loggedLoad(ctx.shape());
+        final DrillLoad booked = ctx.steadyLoad(3);
         final SandboxCount sandboxes = SandboxCount.of(cluster);
         final NodeView leader = ctx.leader();
         final List<ProcessIdentity> before = identities(cluster);
@@ -515,6 +536,7 @@ public final class NodeDrills {
         ctx.measured("newTerms", terms);
         checkGap(ctx, load.longestGapMs(startNs, endNs), TERM_GAP_MS);
         ctx.checkTime(terms == 1, "leaders change once", terms + " new terms");
+        ctx.checkAllRan(booked);
         ctx.checkAllRan(load);
         ctx.checkNoneGone(sandboxes);
     }

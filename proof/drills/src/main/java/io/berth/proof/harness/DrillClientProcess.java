@@ -47,7 +47,7 @@ public final class DrillClientProcess implements AutoCloseable {
         this.name = name;
         deadline = shape.deadline();
         set(DrillClientSettings.NAME, name);
-        set(DrillClientSettings.BOOKINGS, new InvokeClientContext().bookings());
+        set(DrillClientSettings.BOOKINGS, shape.mayBook() && new InvokeClientContext().bookings());
         if (cluster.history().isOn()) {
             set(DrillClientSettings.HISTORY_DIR, cluster.history().directory());
         }

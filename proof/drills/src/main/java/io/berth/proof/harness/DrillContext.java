@@ -105,7 +105,8 @@ public final class DrillContext extends Harness {
      * of 30 s.
      */
     public LoadShape shape(final String function) {
-        return new LoadShape(TENANT, function, settings.ratePerSecond(), RUN_TIME, DEADLINE, false);
+        return new LoadShape(
+                TENANT, function, settings.ratePerSecond(), RUN_TIME, DEADLINE, false, true);
     }
 
     /** The same on the function that is called as the drill. */
@@ -129,6 +130,9 @@ public final class DrillContext extends Harness {
         final ClientLoadTarget target =
                 connect(shape.deadline(), shape.tenant(), List.of(shape.function()));
         target.safeToRepeat(shape.safeToRepeat());
+        if (!shape.mayBook()) {
+            target.withoutBookings();
+        }
         final DrillLoad load =
                 own(new DrillLoad(schedule, target, shape.deadline(), new CallLog()));
         loads.add(load);
@@ -141,6 +145,13 @@ public final class DrillContext extends Harness {
         final DrillLoad load = load(shape());
         load.awaitMoreEnds(seconds * settings.ratePerSecond());
         return load;
+    }
+
+    /** The same load on another function, through the log: booked calls do not miss a leader. */
+    public DrillLoad loggedLoad(final LoadShape shape) {
+        final String function = shape.function() + "-logged";
+        createFunction(function, TIMEOUT);
+        return load(shape.withFunction(function).withoutBookings());
     }
 
     // ---- the book

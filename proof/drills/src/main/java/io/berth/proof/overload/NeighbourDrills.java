@@ -121,7 +121,8 @@ public final class NeighbourDrills {
                                 TIMES * share,
                                 FLOOD_RUN,
                                 Duration.ofSeconds(2),
-                                false));
+                                false,
+                                true));
         watch.watch(flood);
         others.over();
         flooding.stop();
