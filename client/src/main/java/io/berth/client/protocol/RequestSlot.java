@@ -107,6 +107,11 @@ final class RequestSlot {
     /** The balancer has said that it waits for a limit, or for room on the workers. */
     boolean isAtLimit;
 
+    /**
+     * The call that made the request has left it: what the log says of it is not of a later one.
+     */
+    boolean wasSpare;
+
     /** The placement is a booking; its sequence is the number of the last run. */
     boolean booked;
 
@@ -138,6 +143,7 @@ final class RequestSlot {
         }
         nobody.deadlineAtNs = untilNs;
         call = nobody;
+        wasSpare = true;
     }
 
     /**
@@ -176,5 +182,6 @@ final class RequestSlot {
         resultLimitNs = Alarm.NEVER;
         booked = false;
         isAtLimit = false;
+        wasSpare = false;
     }
 }

@@ -386,6 +386,10 @@ final class ResponseHandler {
         }
         // No proof that nothing of it ran: an earlier copy may have. The log knows, by a newer
         // token or an end.
+        awaitLog(nowNs, slot);
+    }
+
+    private void awaitLog(final long nowNs, final RequestSlot slot) {
         slot.phase = Phase.REFUSED;
         slot.pending &= ~RequestSlot.RUN;
         slot.runAtNs = Alarm.NEVER;
@@ -406,7 +410,11 @@ final class ResponseHandler {
             return;
         }
         core.counters.refusals++;
-        sendAgain(nowNs, slot, message.lastRun() == 0);
+        if (message.lastRun() == 0 && message.reason() == RefuseReason.REVOKED && !slot.wasSpare) {
+            awaitLog(nowNs, slot); // an operator may have cancelled this very call
+        } else {
+            sendAgain(nowNs, slot, message.lastRun() == 0);
+        }
     }
 
     // ---- the clock

@@ -64,6 +64,19 @@ class BookedRunsTest {
     }
 
     @Test
+    void shouldNotSendAgainAFirstRunThatAnOperatorHasCancelledOnItsWay() {
+        world.ask("a");
+        world.booked(1, 1, 100);
+        out.take();
+
+        world.bookingRefused(1, 1, 100, 0);
+        world.ended(1, 1, 0, InvocationState.CANCELLED);
+
+        assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
+        assertEquals(List.of(), out.take());
+    }
+
+    @Test
     void shouldBeginNoRunAfterTheTimeWithinWhichItWasToBegin() {
         world.ask("a");
         world.invoke("b");
