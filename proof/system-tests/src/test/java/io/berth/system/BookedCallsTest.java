@@ -76,6 +76,9 @@ class BookedCallsTest {
     }
 
     private static long placements(final CellStatus status) {
-        return status.warmPlacements() + status.coldPlacements() + status.queuedPlacements();
+        return status.warmPlacements()
+                + status.coldPlacements()
+                + status.queuedPlacements()
+                - status.bookings().laterRuns();
     }
 }

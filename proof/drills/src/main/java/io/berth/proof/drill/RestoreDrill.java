@@ -80,7 +80,9 @@ public final class RestoreDrill {
 
     private void restored(final Path backup) {
         final int rate = ctx.settings().ratePerSecond();
-        final DrillLoad load = load(1);
+        // Runs under a booking share its token: they are judged by the history.
+        final DrillLoad load = ctx.loggedLoad(ctx.shape().withDeadline(CALL_DEADLINE));
+        final DrillLoad booked = load(1);
         new ClusterBackup(cluster, ctx::step).take(backup);
         final CellEpochInfo atBackup = ctx.operator().cellEpoch();
         final Set<Long> before = incarnations();
@@ -97,6 +99,7 @@ public final class RestoreDrill {
         awaitOtherWorkers(before);
         load.awaitMoreEnds(2 * rate);
         ctx.measured("restoreMs", Harness.msSince(restoreNs));
+        booked.stop();
         load.stop();
         checkRestored(load, atBackup, epoch);
     }
