@@ -29,6 +29,8 @@ final class BookingScenarios {
                             BookingScenarios::oddSlots,
                             "a booking whose payload never comes",
                             BookingScenarios::unheard,
+                            "an idle booking of a client that stands still",
+                            BookingScenarios::idle,
                             "a late copy of a refused run",
                             BookingScenarios::lateCopy,
                             "a late copy of a run that has ended",
@@ -132,6 +134,19 @@ final class BookingScenarios {
         expectSoon(
                 () -> !world.checker.state().held().containsKey(token),
                 "a booking stays of which its worker never heard: " + token);
+    }
+
+    private void idle() {
+        limit(1);
+        book(0);
+        final long token = scenario.lastToken();
+        scenario.client().stall(SOON_NS);
+        expectSoon(
+                () -> !world.checker.state().held().containsKey(token),
+                "an idle booking stays: " + token);
+        scenario.until(scenario.client()::isResponsive, "the client to go on");
+        scenario.pass(100 * MS);
+        expectServed(call(0));
     }
 
     private void repeat() {

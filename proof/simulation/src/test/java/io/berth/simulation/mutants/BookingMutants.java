@@ -1,6 +1,5 @@
 package io.berth.simulation.mutants;
 
-import static io.berth.simulation.mutants.History.random;
 import static io.berth.simulation.mutants.History.scenario;
 import static io.berth.simulation.mutants.Mutant.ofClient;
 import static io.berth.simulation.mutants.Mutant.ofHeart;
@@ -46,8 +45,8 @@ final class BookingMutants {
                             "Bookings",
                             "return booking.state != Booking.State.OVER && (nowNs",
                             "return booking.state == Booking.State.OVER && (nowNs",
-                            "waited in vain for everything",
-                            scenario("a late copy of a run that has ended")));
+                            "an idle booking stays",
+                            scenario("an idle booking of a client that stands still")));
 
     private static final List<Mutant> OF_ENDS =
             List.of(
@@ -59,7 +58,7 @@ final class BookingMutants {
                                     + "InvocationState.TIMED_OUT : end, lastRun);",
                             "core.invocations.returned(invocation);",
                             "begins twice",
-                            random(8, 1_500)),
+                            scenario("an idle booking of a client that stands still")),
                     ofHeart(
                             "UnheardStays: keeps a booking of which its worker never heard",
                             "48",
