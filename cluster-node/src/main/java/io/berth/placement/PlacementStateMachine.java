@@ -178,6 +178,11 @@ public final class PlacementStateMachine implements PlacementCommands, Placement
         return core.hasWork();
     }
 
+    /** Whether deadlines have passed that are left for the next entry (rule 9). */
+    public boolean isOverdue() {
+        return core.state.isInitialised() && core.state.deadlines.earliest() <= core.state.nowNs();
+    }
+
     /** Calls the visitor for every tenant in the order of the indices. */
     public void forEachTenant(final TenantVisitor visitor) {
         StateWalk.tenants(core, visitor);

@@ -52,7 +52,7 @@ public final class HeartView {
                 sandboxesOf(machine),
                 workersOf(machine),
                 tenantsOf(machine),
-                !machine.hasWork(),
+                !machine.hasWork() && !machine.isOverdue(),
                 machine.hasWork() ? null : machine.unservedHead());
     }
 

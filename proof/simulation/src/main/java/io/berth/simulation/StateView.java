@@ -5,7 +5,8 @@ import java.util.Map;
 /**
  * What the log holds after an entry.
  *
- * @param isAtRest whether no sweep and no look at what waits is left for later entries.
+ * @param isAtRest whether no sweep, no deadline and no look at what waits is left for later
+ *     entries.
  * @param unserved what waits although it could be served, as the state machine sees it; or null.
  */
 public record StateView(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Run one seed with {@code -Dberth.seed=N}, longer with {@code -Dberth.entries=N}. */
@@ -35,6 +36,18 @@ class SimulationTest {
         // Another function wanted room while what had died still counted as provisioned.
         final SimulationSettings settings = SimulationSettings.withSeed(10_291).withEntries(3_000);
         assertTrue(new Simulation(settings).run().entries() > 3_000);
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "431, a call that waited briefly comes back from its placement",
+        "527, starts hang until the same time",
+        "1008, a provisioned sandbox is stopped under its booking and replaced in one entry",
+        "1099, more is due than one entry does"
+    })
+    void shouldBeFollowedByTheTwin(final long seed, final String what) {
+        final SimulationSettings settings = SimulationSettings.withSeed(seed).withBookings(true);
+        assertTrue(new Simulation(settings).run().entries() >= settings.entries(), what);
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.berth.simulation.twin.NaiveRecords.RequestState;
 import io.berth.simulation.twin.NaiveRecords.Sweep;
 import io.berth.simulation.twin.NaiveRecords.Worker;
 import io.berth.simulation.twin.NaiveRecords.WorkerLink;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -69,12 +70,13 @@ final class NaiveCell extends NaiveSweeps {
     private boolean isAnythingDue() {
         firstNs = nowNs + 1;
         open.values().forEach(one -> look(dueNs(one), () -> due(one)));
-        for (final Box box : boxes.values()) {
-            final long dueNs = dueNs(box);
-            if (dueNs < firstNs && (after.isAtRest() || !box.is(realState(box)))) {
-                look(dueNs, () -> due(box));
-            }
-        }
+        boxes.values().stream()
+                .filter(
+                        box ->
+                                dueNs(box) < firstNs
+                                        && (after.isAtRest() || !box.is(realState(box))))
+                .min(Comparator.<Box>comparingLong(this::dueNs).thenComparingInt(Box::index))
+                .ifPresent(box -> look(dueNs(box), () -> due(box)));
         for (final Worker worker : workers.values()) {
             if (worker.isConnected()) {
                 look(worker.lastHeardNs + settings.workerSilenceNs(), () -> disconnect(worker));

@@ -1,6 +1,7 @@
 package io.berth.simulation.twin;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.state.CellIds;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
@@ -179,6 +180,11 @@ final class NaiveRecords {
             memoryMb = function.settings.memoryMb();
             timeoutNs = function.settings.timeoutNs();
             sinceNs = nowNs;
+        }
+
+        /** Of those that are due at the same time the lowest comes first (rule 9). */
+        int index() {
+            return (int) (id & (CellIds.MAX_INDICES - 1));
         }
 
         boolean isStale() {

@@ -99,6 +99,7 @@ final class Reconciler {
         final Map<Function, Integer> queuedBefore = new HashMap<>();
         cell.functions.values().forEach(f -> queuedBefore.put(f, f.queued()));
         recalls.begin();
+        recalls.followStops(state); // what was due, before the starts that make up for it
         final List<String> actual = new ArrayList<>();
         final Set<Function> started = new LinkedHashSet<>();
         for (final Call message : said) {
