@@ -43,7 +43,8 @@ class SimulationTest {
         "431, a call that waited briefly comes back from its placement",
         "527, starts hang until the same time",
         "1008, a provisioned sandbox is stopped under its booking and replaced in one entry",
-        "1099, more is due than one entry does"
+        "1099, more is due than one entry does",
+        "1706, nothing is to be taken back from a worker that is suspect by a former policy"
     })
     void shouldBeFollowedByTheTwin(final long seed, final String what) {
         final SimulationSettings settings = SimulationSettings.withSeed(seed).withBookings(true);

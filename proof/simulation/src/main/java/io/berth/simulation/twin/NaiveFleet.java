@@ -185,8 +185,8 @@ abstract class NaiveFleet extends NaiveState {
     }
 
     private void takeBack(final Worker worker, final Streak streak) {
-        worker.failures.removeIf(one -> one == streak);
-        if (worker.failures.size() < policy.suspectFailures()) {
+        final boolean hasCounted = worker.failures.removeIf(one -> one == streak);
+        if (hasCounted && worker.failures.size() < policy.suspectFailures()) {
             worker.suspectUntilNs = 0;
         }
     }
