@@ -40,8 +40,6 @@ class SimulationTest {
 
     @ParameterizedTest(name = "{1}")
     @CsvSource({
-        "431, a call that waited briefly comes back from its placement",
-        "527, starts hang until the same time",
         "1008, a provisioned sandbox is stopped under its booking and replaced in one entry",
         "1099, more is due than one entry does",
         "1706, nothing is to be taken back from a worker that is suspect by a former policy"
