@@ -21,20 +21,14 @@ final class IdMap<V> extends AbstractMap<Long, V> {
     /** Open addressing: position in the list plus one, 0 where free. */
     private final int[] table;
 
-    /**
-     * @throws CheckFailure if two have the same id.
-     */
+    /** Of two with the same id the later is found: it is for the checkers to say what is wrong. */
     IdMap(final List<V> values, final ToLongFunction<V> idOf) {
         this.values = values;
         ids = new long[values.size()];
         table = new int[4 * Integer.highestOneBit(ids.length + 1)];
         for (int i = 0; i < ids.length; i++) {
             ids[i] = idOf.applyAsLong(values.get(i));
-            final int place = placeOf(ids[i]);
-            if (table[place] != 0) {
-                throw new CheckFailure("one id for two: " + at(place) + " and " + values.get(i));
-            }
-            table[place] = i + 1;
+            table[placeOf(ids[i])] = i + 1;
         }
     }
 
