@@ -29,6 +29,9 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
     private final InvokeRequest request = new InvokeRequest();
     private final SimulationRandom habits;
 
+    /** Its calls are alike, and its callers call again at once for as long as they are served. */
+    private final boolean isSteady;
+
     /** Of calls that end, in a thousand, after which the caller calls the function again. */
     private int againPerMille;
 
@@ -41,6 +44,7 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
     SimulatedClient(final World world, final String name) {
         super(name, world.time, world.random(name), world.trace, world.cluster);
         this.world = world;
+        isSteady = world.settings.hasSteadyCallers();
         habits = world.random(name + " again");
     }
 
@@ -69,7 +73,7 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
                         name(),
                         function,
                         safeToRepeat,
-                        isPlain ? MIN_PAYLOAD : (int) act.between(MIN_PAYLOAD, 64),
+                        isPlain || isSteady ? MIN_PAYLOAD : (int) act.between(MIN_PAYLOAD, 64),
                         time.nowNs() + deadlineNs);
         world.checker.onCall(call);
         request.reset()
@@ -83,6 +87,8 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
                 .zone(act.perMille(700) ? InvokeRequest.ANY_ZONE : act.below(3));
         if (isPlain) {
             request.priority(1).zone(InvokeRequest.ANY_ZONE);
+        } else if (isSteady) {
+            request.zone(InvokeRequest.ANY_ZONE);
         }
         trace.add(name(), () -> call + ", to end within " + deadlineNs / MS + "ms");
         open.put(call.number, call);
@@ -127,9 +133,11 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
 
     /** Call after call, which is what bookings are for. */
     private void perhapsCallAgain(final SimulatedCall ended) {
-        if (world.settings.bookings() && callsAgain && habits.perMille(againPerMille)) {
+        final boolean hasRun = ended.end == ClientEnd.RAN;
+        final int perMille = !isSteady ? againPerMille : hasRun ? 980 : 300;
+        if (world.settings.bookings() && callsAgain && habits.perMille(perMille)) {
             later(
-                    ended.end == ClientEnd.RAN && habits.perMille(800)
+                    hasRun && (isSteady || habits.perMille(800))
                             ? 0
                             : habits.between(0, 2 * SECOND),
                     () -> {

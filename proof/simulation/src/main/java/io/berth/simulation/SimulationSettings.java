@@ -58,6 +58,11 @@ public record SimulationSettings(
                         });
     }
 
+    /** In every other 2,048 seeds callers that book are steady: bookings then have many runs. */
+    boolean hasSteadyCallers() {
+        return bookings && (seed & 2_048) != 0;
+    }
+
     /** The same with another number of entries. */
     public SimulationSettings withEntries(final int count) {
         return copy().with(copy -> copy.entries = count);
