@@ -148,7 +148,11 @@ final class Checker implements EntryObserver {
         for (final Call output : outputs) {
             if (output.name().equals("placed") && placedTokens.add(output.number("token"))) {
                 checkSandboxIsReal(output);
-                checkVersion(output, step);
+            }
+        }
+        for (final HeldSlot slot : view.held().values()) {
+            if (!step.before().held().containsKey(slot.token())) {
+                checkVersion(slot, step);
             }
         }
         if (world.tampering.asksTheTwin()) {
@@ -219,9 +223,9 @@ final class Checker implements EntryObserver {
         }
     }
 
-    /** Sandboxes of a former version serve no new invocation. */
-    private void checkVersion(final Call placed, final Step step) {
-        final LiveSandbox sandbox = step.after().sandboxes().get(placed.number("sandboxId"));
+    /** Sandboxes of a former version serve no new invocation; its client may hear of it later. */
+    private void checkVersion(final HeldSlot granted, final Step step) {
+        final LiveSandbox sandbox = step.after().sandboxes().get(granted.sandboxId());
         if (sandbox == null || step.is("createFunction")) {
             return;
         }

@@ -42,7 +42,12 @@ class SimulationTest {
     @CsvSource({
         "1008, a provisioned sandbox is stopped under its booking and replaced in one entry",
         "1099, more is due than one entry does",
-        "1706, nothing is to be taken back from a worker that is suspect by a former policy"
+        "1706, nothing is to be taken back from a worker that is suspect by a former policy",
+        "2281, the stop of a recalled booking is due when its worker says that it is stuck",
+        "3015, the last sandbox is stopped under its booking just before a deadline",
+        "3423, the recall of a cancelled booking is withdrawn without a word",
+        "4031, a call is cancelled when its brief wait is over",
+        "4824, a client hears of its placement only after a new version"
     })
     void shouldBeFollowedByTheTwin(final long seed, final String what) {
         final SimulationSettings settings = SimulationSettings.withSeed(seed).withBookings(true);

@@ -474,6 +474,7 @@ final class NaiveCell extends NaiveSweeps {
             }
             case STUCK -> {
                 if (!box.is(SandboxState.STUCK)) {
+                    mayHaveStopped(box);
                     box.state = SandboxState.STUCK;
                     box.holder = null;
                     if (holder != null) {
@@ -499,13 +500,6 @@ final class NaiveCell extends NaiveSweeps {
             finishBooking(holder, isTimedOut ? "TIMED_OUT" : end, lastRun);
         }
         afterRun(box, isTimedOut);
-    }
-
-    private void noteRecalled(final Box box) {
-        if (box.holder != null && box.holder.isChosen) {
-            recalledFree.add(box);
-            toServe.add(box.holder.recalledFor);
-        }
     }
 
     private void afterRun(final Box box, final boolean isToStop) {

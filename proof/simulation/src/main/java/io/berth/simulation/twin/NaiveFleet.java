@@ -150,8 +150,33 @@ abstract class NaiveFleet extends NaiveState {
         if (!isBelowLimits(function)) {
             reject(invocation, limit(function).reason());
         } else if (function.boxes.stream().noneMatch(Box::isOfUse)
-                && !after.open().containsKey(invocation.id)) {
+                && (invocation.client != null && invocation.client.hasSession()
+                        ? isRejected(invocation, "NO_CAPACITY")
+                        : !after.open().containsKey(invocation.id))) {
             reject(invocation, "NO_CAPACITY");
+        }
+    }
+
+    /**
+     * The holder ends. Other recalls for its call are withdrawn, without a word where they end
+     * anyway.
+     */
+    void noteRecalled(final Box box) {
+        if (box.holder != null && box.holder.isChosen) {
+            final Invocation served = box.holder.recalledFor;
+            recalledFree.add(box);
+            toServe.add(served);
+            open.values().stream()
+                    .filter(one -> one.recalledFor == served && one.isToEnd())
+                    .forEach(one -> one.recalledFor = null);
+        }
+    }
+
+    /** The stop of a run that outlasts its booking may have been due in this very entry. */
+    void mayHaveStopped(final Box box) {
+        if (box.is(SandboxState.BUSY) && box.holder != null && box.holder.isChosen) {
+            perhaps.add("worker " + box.worker.id + " stop " + box.id);
+            command(box.worker, "stop " + box.id);
         }
     }
 

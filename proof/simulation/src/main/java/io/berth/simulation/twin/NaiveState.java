@@ -5,6 +5,7 @@ import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.Call;
+import io.berth.simulation.LiveSandbox;
 import io.berth.simulation.StateView;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Cancelling;
@@ -64,6 +65,9 @@ abstract class NaiveState {
 
     /** What the real one holds after the entry, which says how far its sweeps have come. */
     StateView after;
+
+    /** What the real one said to the entry. */
+    List<Call> said;
 
     // ---- limits
 
@@ -253,11 +257,38 @@ abstract class NaiveState {
     void rejectLate(final Invocation invocation) {
         final Function function = invocation.function;
         final boolean isFailing =
-                function.backoffNs > 0 && function.boxes.stream().noneMatch(Box::isOfUse);
+                function.backoffNs > 0
+                        && function.boxes.stream()
+                                .filter(Box::isOfUse)
+                                .allMatch(
+                                        box ->
+                                                isStoppedByChoice(box)
+                                                        && isRejected(invocation, "START_FAILED"));
         if (invocation.client != null && !isFailing) {
             late.put(invocation.client.id + " " + invocation.slot, late(function));
         }
         reject(invocation, isFailing ? "START_FAILED" : "DEADLINE");
+    }
+
+    /** The real one has stopped it under its booking, at some point of this entry. */
+    boolean isStoppedByChoice(final Box box) {
+        final LiveSandbox real = after.sandboxes().get(box.id);
+        return box.is(SandboxState.BUSY)
+                && box.holder != null
+                && box.holder.isBooking()
+                && box.holder.isChosen
+                && real != null
+                && real.state() == SandboxState.STOPPING;
+    }
+
+    /** Whether the real one has told the client so in this entry. */
+    boolean isRejected(final Invocation invocation, final String reason) {
+        return invocation.client != null
+                && said.stream()
+                        .filter(one -> one.name().equals("rejected"))
+                        .filter(one -> one.number("clientId") == invocation.client.id)
+                        .filter(one -> one.number("requestSlot") == invocation.slot)
+                        .anyMatch(one -> one.argument("reason").toString().equals(reason));
     }
 
     private Late late(final Function function) {

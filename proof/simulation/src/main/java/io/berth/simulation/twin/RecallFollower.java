@@ -3,7 +3,6 @@ package io.berth.simulation.twin;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.Call;
 import io.berth.simulation.CheckFailure;
-import io.berth.simulation.LiveSandbox;
 import io.berth.simulation.LiveTenant;
 import io.berth.simulation.StateView;
 import io.berth.simulation.twin.NaiveRecords.Booking;
@@ -250,15 +249,9 @@ final class RecallFollower {
     }
 
     /** A run that outlasts its booking is stopped, when the real one says. */
-    void followStops(final StateView state) {
+    void followStops() {
         for (final Box box : List.copyOf(cell.boxes.values())) {
-            final LiveSandbox real = state.sandboxes().get(box.id);
-            if (box.is(SandboxState.BUSY)
-                    && box.holder != null
-                    && box.holder.isBooking()
-                    && box.holder.isChosen
-                    && real != null
-                    && real.state() == SandboxState.STOPPING) {
+            if (cell.isStoppedByChoice(box)) {
                 cell.stop(box);
             }
         }

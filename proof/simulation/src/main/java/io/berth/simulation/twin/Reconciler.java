@@ -99,7 +99,7 @@ final class Reconciler {
         final Map<Function, Integer> queuedBefore = new HashMap<>();
         cell.functions.values().forEach(f -> queuedBefore.put(f, f.queued()));
         recalls.begin();
-        recalls.followStops(state); // what was due, before the starts that make up for it
+        recalls.followStops(); // what was due, before the starts that make up for it
         final List<String> actual = new ArrayList<>();
         final Set<Function> started = new LinkedHashSet<>();
         for (final Call message : said) {
@@ -132,7 +132,7 @@ final class Reconciler {
             recalls.checkServed();
         }
         toFollow.forEach(recalls::follow);
-        recalls.followStops(state);
+        recalls.followStops();
         noteEvictions(evicted, isContended);
         started.forEach(function -> checkStarts(function, queuedBefore.get(function)));
         compareLines(actual);

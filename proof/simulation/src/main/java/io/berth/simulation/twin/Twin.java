@@ -44,6 +44,7 @@ public final class Twin {
         }
         try {
             cell.after = after;
+            cell.said = said;
             reconciler.begin();
             admission.begin(before, after);
             reader.read(entry, said);
