@@ -166,6 +166,26 @@
       <validValue name="ON" description="whatever its time limit">1</validValue>
       <validValue name="OFF" description="never">2</validValue>
     </enum>
+    <enum name="KeyRole" encodingType="uint8" sinceVersion="2" description="What the holder of a key may do">
+      <validValue name="CALLER" description="calls the functions of its tenants">0</validValue>
+      <validValue name="OWNER" description="also changes them">1</validValue>
+      <validValue name="WORKER" description="is the worker of its name">2</validValue>
+      <validValue name="OPERATOR" description="everything">3</validValue>
+      <validValue name="NODE" description="everything; nodes enrol by themselves">4</validValue>
+    </enum>
+    <enum name="KeyState" encodingType="uint8" sinceVersion="2" description="Whether a key counts">
+      <validValue name="CURRENT" description="it does">0</validValue>
+      <validValue name="REPLACED" description="it does, and its holder has a newer one">1</validValue>
+      <validValue name="WITHDRAWN" description="it does not">2</validValue>
+    </enum>
+    <enum name="KeyChange" encodingType="uint8" sinceVersion="2" description="What ChangeKeys does">
+      <validValue name="ADD" description="gives name and key this role">0</validValue>
+      <validValue name="ROTATE" description="gives the name a newer key">1</validValue>
+      <validValue name="WITHDRAW" description="ends all keys of the name">2</validValue>
+      <validValue name="WITHDRAW_REPLACED" description="ends its replaced keys">3</validValue>
+      <validValue name="REQUIRE" description="no session without a key">4</validValue>
+      <validValue name="UNDO_REQUIRE" description="sessions without a key may do everything">5</validValue>
+    </enum>
     <enum name="KeyFinding" encodingType="uint8" description="Whether the leader certifies with a key that a worker has">
       <validValue name="SAME" description="it has that key">0</validValue>
       <validValue name="MISSING" description="the leader has no key for the worker">1</validValue>
@@ -440,7 +460,7 @@
 
   <sbe:message name="WorkerKeys" id="48" sinceVersion="2" description="On each session before the Hello: proves which keys the worker has; the leader answers with WorkerKeyAnswer">
     <field name="nonce" id="1" type="uint64" description="chosen by the worker, returned as it is"/>
-    <group name="keys" id="2" dimensionType="groupOf1To64" description="its newest keys">
+    <group name="keys" id="2" dimensionType="groupOfAtMost64" description="its newest keys">
       <field name="keyId" id="3" type="uint32" description="id of the key"/>
       <field name="proof" id="4" type="Mac" description="certificate under this key of a placement that is all zeroes but for the nonce as its incarnation"/>
     </group>
@@ -717,6 +737,49 @@
     <field name="cursor" id="2" type="uint32" description="0 at first, then nextCursor"/>
   </sbe:message>
 
+  <sbe:message name="ChangeKeys" id="150" sinceVersion="2" description="Changes who may do what; a repeat changes nothing more">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="change" id="2" type="KeyChange" description="what is to be done"/>
+    <field name="role" id="3" type="KeyRole" description="for ADD"/>
+    <data name="name" id="4" type="varString" description="of who holds the key"/>
+    <data name="key" id="5" type="varString" description="the public key as text"/>
+    <data name="tenants" id="6" type="varString" description="of a caller or an owner, a line feed between two"/>
+  </sbe:message>
+  <sbe:message name="KeysChanged" id="151" sinceVersion="2" description="Answers ChangeKeys">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="correlationId" id="3" type="uint64" description="chosen by the asker, returned as it is"/>
+    <data name="problem" id="4" type="varString" description="why nothing was changed, for people; empty: done"/>
+  </sbe:message>
+  <sbe:message name="ListKeys" id="152" sinceVersion="2" description="Asks for a page of the keys">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="cursor" id="2" type="uint32" description="0: from the start"/>
+  </sbe:message>
+  <sbe:message name="KeyPage" id="153" sinceVersion="2" description="Answers ListKeys; also a record of snapshots">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="correlationId" id="3" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="nextCursor" id="4" type="uint32" description="4294967295: no more"/>
+    <field name="sessionsWithoutKey" id="5" type="uint32" description="open sessions that have proven no key"/>
+    <field name="required" id="6" type="BooleanType" description="whether a session needs a key"/>
+    <group name="keys" id="7" dimensionType="groupSizeEncoding" description="as many as fit in 1 KiB">
+      <field name="role" id="8" type="KeyRole" description="what its holder may do"/>
+      <field name="state" id="9" type="KeyState" description="whether it counts"/>
+      <data name="name" id="10" type="varString" description="of who holds the key"/>
+      <data name="key" id="11" type="varString" description="the public key as text"/>
+      <data name="tenants" id="12" type="varString" description="of a caller or an owner, a line feed between two"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="NodeKeys" id="154" sinceVersion="2" description="Tells a worker with a key pair whom to agree keys with; not numbered">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <group name="nodes" id="2" dimensionType="groupOfAtMost24" description="the leader and the nodes that have enrolled">
+      <data name="key" id="3" type="varString" description="the public key as text"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="ResumeSession" id="155" sinceVersion="2" description="First message to a new leader on a session with a key; never logged">
+    <field name="ticketHigh" id="1" type="uint64" description="of the ticket whose hash was signed at the login"/>
+    <field name="ticketLow" id="2" type="uint64" description="its lower half"/>
+  </sbe:message>
   <sbe:message name="SetFeatureLevel" id="110" sinceVersion="2" description="Asks for a feature level from the next leadership term on; answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="featureLevel" id="2" type="uint16" description="from 1; a lower one than in force changes nothing"/>

@@ -1,21 +1,20 @@
 package io.berth.node;
 
 import static io.aeron.cluster.ConsensusModule.Configuration.AUTHENTICATOR_SUPPLIER_PROP_NAME;
+import static io.berth.node.TransportContexts.CYCLE_THRESHOLD_NS;
+import static io.berth.node.TransportContexts.IMAGE_LIVENESS_NS;
 
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.CommonContext;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
-import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.berth.cluster.NodeStorage;
 import io.berth.cluster.Outbox;
 import io.berth.cluster.PlacementCertifier;
@@ -123,10 +122,7 @@ public final class BerthNode implements AutoCloseable {
         private static final int DATA_HEADER_LENGTH = 32;
         private static final int SESSION_HEADER_LENGTH = 32;
         private static final long STARTUP_CANVASS_NS = TimeUnit.SECONDS.toNanos(3);
-        private static final long IMAGE_LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
         private static final long TERMINATION_NS = TimeUnit.SECONDS.toNanos(2);
-        private static final long CYCLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(100);
-        private static final int COUNTERS_LENGTH = 4 << 20;
 
         private final NodeConfiguration configuration;
         private Function<PlacementOutput, PlacementHeart> heartFactory = PlacementStateMachine::new;
@@ -136,6 +132,7 @@ public final class BerthNode implements AutoCloseable {
         private boolean initialiseCell = true;
         private final NodeStorage storage = new NodeStorage();
         private final SessionLimits sessionLimits;
+        private NodeAccess access;
         private boolean keepsStorage = true;
         private long snapshotPauseNs = TimeUnit.SECONDS.toNanos(30);
         private boolean concluded;
@@ -230,6 +227,14 @@ public final class BerthNode implements AutoCloseable {
             return snapshotPauseNs;
         }
 
+        /** Whom the node lets in. */
+        public synchronized NodeAccess access() {
+            if (access == null) {
+                access = new NodeAccess(configuration, log);
+            }
+            return access;
+        }
+
         NodeStorage storage() {
             return storage;
         }
@@ -294,99 +299,21 @@ public final class BerthNode implements AutoCloseable {
             return errorHandler;
         }
 
-        private static long ms(final long milliseconds) {
-            return TimeUnit.MILLISECONDS.toNanos(milliseconds);
-        }
-
         /** Of a thread that messages pass. */
         IdleStrategy newIdleStrategy() {
             return waits == null ? new BusySpinIdleStrategy() : waits.ofService();
         }
 
-        private IdleStrategy newParkingStrategy() {
+        IdleStrategy newParkingStrategy() {
             return new BackoffIdleStrategy(1, 5, 1_000, 100_000);
         }
 
         MediaDriver.Context driverContext() {
-            final boolean dev = configuration.profile() == NodeProfile.DEV;
-            final MediaDriver.Context driver =
-                    DriverSetup.newContext(dev ? waits.node() : null)
-                            .aeronDirectoryName(configuration.aeronDir().toString())
-                            .warnIfDirectoryExists(false)
-                            .threadingMode(dev ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)
-                            .nameResolver(new MemberNameResolver(configuration.members()))
-                            // What is added to the driver goes through a thread for names, one by
-                            // one; a new leader adds a publication for each session and does
-                            // nothing else meanwhile.
-                            .asyncExecutorEnabled(
-                                    !MemberEndpoints.areLiterals(configuration.members()))
-                            .termBufferSparseFile(true)
-                            .mtuLength(MTU_LENGTH)
-                            .ipcMtuLength(MTU_LENGTH)
-                            .publicationTermBufferLength(configuration.profile().ipcTermLength)
-                            .ipcTermBufferLength(configuration.profile().ipcTermLength)
-                            .counterValuesBufferLength(COUNTERS_LENGTH)
-                            .spiesSimulateConnection(true)
-                            .imageLivenessTimeoutNs(
-                                    IMAGE_LIVENESS_NS + 3 * configuration.pausesNs())
-                            .timerIntervalNs(ms(100))
-                            .publicationLingerTimeoutNs(ms(500))
-                            .conductorCycleThresholdNs(CYCLE_THRESHOLD_NS)
-                            .senderCycleThresholdNs(CYCLE_THRESHOLD_NS)
-                            .receiverCycleThresholdNs(CYCLE_THRESHOLD_NS)
-                            .errorHandler(errorHandler);
-            if (System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME)
-                    == null) {
-                driver.sendChannelEndpointSupplier(setupRepeater);
-            }
-            if (!dev) {
-                driver.conductorIdleStrategy(newParkingStrategy())
-                        .conductorThreadFactory(NodeThreads.named(NodeThreads.DRIVER))
-                        .senderIdleStrategy(setupRepeater.pollingWhileIdle(newIdleStrategy()))
-                        .senderThreadFactory(NodeThreads.named(NodeThreads.SENDER))
-                        .receiverIdleStrategy(newIdleStrategy())
-                        .receiverThreadFactory(NodeThreads.named(NodeThreads.RECEIVER));
-            }
-            return driver;
+            return TransportContexts.driver(this);
         }
 
         Archive.Context archiveContext(final AgentInvoker driverInvoker) {
-            final MemberEndpoints self = configuration.self();
-            final boolean dev = configuration.profile() == NodeProfile.DEV;
-            final Archive.Context archive =
-                    new Archive.Context()
-                            .aeronDirectoryName(configuration.aeronDir().toString())
-                            .archiveDir(configuration.nodeDir().resolve("archive").toFile())
-                            .markFileDir(marksDir)
-                            .controlChannel("aeron:udp?endpoint=" + self.archive())
-                            .localControlChannel(CommonContext.IPC_CHANNEL)
-                            .replicationChannel(
-                                    "aeron:udp?endpoint="
-                                            + MemberEndpoints.host(self.archive())
-                                            + ":0")
-                            .recordingEventsEnabled(false)
-                            .threadingMode(
-                                    dev
-                                            ? ArchiveThreadingMode.INVOKER
-                                            : ArchiveThreadingMode.DEDICATED)
-                            .idleStrategySupplier(this::newParkingStrategy)
-                            .threadFactory(NodeThreads.named(NodeThreads.ARCHIVE))
-                            .recorderIdleStrategySupplier(this::newIdleStrategy)
-                            .recorderThreadFactory(NodeThreads.named(NodeThreads.RECORDER))
-                            .replayerIdleStrategySupplier(this::newParkingStrategy)
-                            .replayerThreadFactory(NodeThreads.named(NodeThreads.REPLAYER))
-                            .segmentFileLength(configuration.archiveSegmentLength())
-                            .fileSyncLevel(configuration.fileSyncLevel())
-                            .catalogFileSyncLevel(configuration.fileSyncLevel())
-                            .lowStorageSpaceThreshold(DiskSpace.LEAST_FOR_ARCHIVE)
-                            .controlTermBufferLength(64 << 10)
-                            .epochClock(ProcessClock.INSTANCE)
-                            .conductorCycleThresholdNs(CYCLE_THRESHOLD_NS)
-                            .errorHandler(errorHandler);
-            if (driverInvoker != null) {
-                archive.mediaDriverAgentInvoker(driverInvoker);
-            }
-            return archive;
+            return TransportContexts.archive(this, driverInvoker).markFileDir(marksDir);
         }
 
         AeronArchive.Context archiveClientContext() {

@@ -34,6 +34,7 @@ public record NodeConfiguration(
         NodeProfile profile,
         FailoverTimings failover,
         KeyFile keys,
+        AccessSettings access,
         int maxSessions,
         long sessionTimeoutNs,
         long electionLimitNs,
@@ -107,9 +108,12 @@ public record NodeConfiguration(
                                 "berth.failover.profile",
                                 FailoverProfile.class,
                                 FailoverProfile.DEFAULT));
-        final Path keysFile = path(properties, "berth.keys.file", "the keys of the workers");
+        final Path keysFile = properties.path("berth.keys.file");
         requireApart(aeronDir, nodeDir, keysFile);
-        final KeyFile keys = keys(keysFile);
+        final KeyFile keys =
+                keysFile == null
+                        ? KeyFile.of(List.of())
+                        : keys(keysFile.toAbsolutePath().normalize());
         final int logTerm =
                 properties.termLength("berth.log.term", profile.logTermLength, 1 << 20, 256 << 20);
         final int segment =
@@ -128,6 +132,7 @@ public record NodeConfiguration(
                         profile,
                         failover,
                         keys,
+                        AccessSettings.read(properties),
                         properties.number("berth.sessions.max", DEFAULT_SESSIONS, 1, 1_000),
                         sessionTimeoutNs(properties),
                         properties.durationNs(
@@ -230,7 +235,9 @@ public record NodeConfiguration(
         lasting.put("berth.node.dir", nodeDir);
         lasting.put("the archive of berth.node.dir", nodeDir.resolve("archive"));
         lasting.put("the log of berth.node.dir", nodeDir.resolve("cluster"));
-        lasting.put("berth.keys.file", keysFile);
+        if (keysFile != null) {
+            lasting.put("berth.keys.file", keysFile.toAbsolutePath().normalize());
+        }
         try {
             DriverDirectory.requireApart("berth.aeron.dir", aeronDir, lasting);
         } catch (final IllegalArgumentException e) {

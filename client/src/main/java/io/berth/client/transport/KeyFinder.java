@@ -1,0 +1,96 @@
+package io.berth.client.transport;
+
+import io.berth.wire.Identity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Where commands and programs have their key from. Safe from any thread. */
+public final class KeyFinder {
+    private static volatile Path preferred;
+
+    private KeyFinder() {}
+
+    /** Has this process use that file before any other; null: none. */
+    public static void prefer(final Path file) {
+        preferred = file;
+    }
+
+    /**
+     * The key for a cell: the preferred one, that of {@code -Dberth.key}, of {@code BERTH_KEY}, of
+     * this user's local cluster at that address, or of {@link #usersFile}.
+     *
+     * @return null where there is none.
+     * @throws IllegalArgumentException with one line where its file can't be used.
+     */
+    public static Identity find(final String ingress) {
+        Path file = preferred;
+        if (file == null) {
+            file = path(System.getProperty("berth.key", System.getenv("BERTH_KEY")));
+        }
+        if (file == null) {
+            file = ofLocalCluster(ingress);
+        }
+        if (file == null && Files.exists(usersFile())) {
+            file = usersFile();
+        }
+        return file == null ? null : Identity.load(file);
+    }
+
+    /** {@code ~/.config/berth/key}. */
+    public static Path usersFile() {
+        final Path config = path(System.getenv("XDG_CONFIG_HOME"));
+        return (config == null ? home().resolve(".config") : config).resolve("berth/key");
+    }
+
+    /**
+     * Where a local cluster has links to its operator's key while it runs, one for each address on
+     * loopback: a program knows the addresses, not the directory.
+     */
+    public static List<Path> localLinks(final String ingress) {
+        final Path shared = Path.of("/dev/shm");
+        final Path base =
+                Files.isWritable(shared) ? shared : Path.of(System.getProperty("java.io.tmpdir"));
+        final List<Path> links = new ArrayList<>();
+        for (final String endpoint : IngressEndpoints.parse(ingress).split(",")) {
+            if (endpoint.contains("=127.0.0.1:") || endpoint.contains("=localhost:")) {
+                links.add(
+                        base.resolve(
+                                "berth-key-" + endpoint.substring(endpoint.lastIndexOf(':') + 1)));
+            }
+        }
+        return links;
+    }
+
+    private static Path ofLocalCluster(final String ingress) {
+        for (final Path link : localLinks(ingress)) {
+            try {
+                // Anybody can make a link there, also to a key that is not theirs.
+                if (Files.isReadable(link)
+                        && Files.getOwner(link, LinkOption.NOFOLLOW_LINKS)
+                                .equals(Files.getOwner(link))) {
+                    return link.toRealPath();
+                }
+            } catch (final IOException ignored) {
+                // The cluster is being stopped.
+            }
+        }
+        return null;
+    }
+
+    /** As a shell would have read it, which an environment file does not. */
+    private static Path path(final String text) {
+        if (text == null || text.isBlank()) {
+            return null;
+        }
+        final String bare = text.strip().replaceAll("^([\"'])(.*)\\1$", "$2");
+        return bare.startsWith("~/") ? home().resolve(bare.substring(2)) : Path.of(bare);
+    }
+
+    private static Path home() {
+        return Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
+    }
+}

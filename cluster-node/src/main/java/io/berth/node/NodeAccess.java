@@ -1,0 +1,159 @@
+package io.berth.node;
+
+import io.berth.cluster.AccessView;
+import io.berth.schemas.protocol.KeyPageDecoder;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.wire.AccessList;
+import io.berth.wire.Grant;
+import io.berth.wire.Identity;
+import io.berth.wire.KeyPages;
+import io.berth.wire.PublicKey;
+import io.berth.wire.Refusal;
+import io.berth.wire.SessionCredentials;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.util.function.Consumer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Who a node is, and whom it lets in. A node applies its log only once there is a leader: until
+ * then it goes by the keys that it knew last, which it keeps in a file. Safe from any thread.
+ */
+public final class NodeAccess {
+    /** In the directory of a node: its own pair. */
+    public static final String KEY_FILE = "node.key";
+
+    /** In the directory of a node: the public keys that it knew last. */
+    public static final String KNOWN_FILE = "known.keys";
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final Path nodeDir;
+    private final Consumer<String> log;
+    private final AccessView view = new AccessView(this::identity);
+    private final AccessList ofNewCell;
+    private volatile AccessList lastKnown;
+    private Identity identity;
+
+    /**
+     * @param log takes one line for what an operator should know.
+     */
+    public NodeAccess(final NodeConfiguration configuration, final Consumer<String> log) {
+        this.log = log;
+        nodeDir = configuration.nodeDir();
+        final Grant first = configuration.access().firstOperator();
+        ofNewCell = first == null ? null : AccessList.OPEN.add(first).require(true);
+        lastKnown = readKnown();
+    }
+
+    /** Random bytes for one signature. */
+    public static byte[] newChallenge() {
+        final byte[] nonce = new byte[SessionCredentials.NONCE_LENGTH];
+        RANDOM.nextBytes(nonce);
+        return nonce;
+    }
+
+    public boolean requiresKeys() {
+        return known().isRequired();
+    }
+
+    /** Whether {@link #refusalOfOperator} looks at a signature of this key; null: there is none. */
+    public boolean wantsSignature(final PublicKey key) {
+        return key != null && requiresKeys();
+    }
+
+    /**
+     * Judges somebody who wants to do what operators may.
+     *
+     * @param key null: none was shown.
+     * @param signature null: none was made.
+     * @return null where they may, else one line for them.
+     */
+    public String refusalOfOperator(
+            final String purpose,
+            final byte[] challenge,
+            final PublicKey key,
+            final byte[] signature) {
+        final AccessList list = known();
+        final Refusal refusal = list.refusal(key);
+        if (refusal != null) {
+            return refusal.advice(key);
+        }
+        if (list.isRequired()
+                && (signature == null || !key.hasSigned(purpose, challenge, signature))) {
+            return Refusal.BAD_SIGNATURE.advice(key);
+        }
+        final Grant grant = list.find(key);
+        return grant == null || grant.mayDoEverything()
+                ? null
+                : "this needs an operator's key: name its file with --key or BERTH_KEY";
+    }
+
+    /** The pair of this node, made when it is first needed. */
+    public synchronized Identity identity() {
+        if (identity == null) {
+            try {
+                identity = Identity.loadOrMake(nodeDir.resolve(KEY_FILE));
+            } catch (final IllegalArgumentException problem) {
+                log.accept(problem.getMessage() + "; this node uses another until it ends");
+                identity = Identity.generate();
+            }
+        }
+        return identity;
+    }
+
+    AccessView view() {
+        return view;
+    }
+
+    /** What the log says; a cell that is to begin with keys is not open until it says so. */
+    AccessList inForce() {
+        return ofNewCell == null || view.isInitialised() ? view.list() : ofNewCell;
+    }
+
+    private AccessList known() {
+        final AccessList kept = lastKnown;
+        return kept == null ? inForce() : kept;
+    }
+
+    /**
+     * The node has applied the log: from here on that counts, and this is kept for its next start.
+     */
+    void keep(final AccessList list) throws IOException {
+        lastKnown = null;
+        final ByteArrayOutputStream pages = new ByteArrayOutputStream();
+        KeyPages.of(list).forEach(pages::writeBytes);
+        final Path written = Files.write(nodeDir.resolve(KNOWN_FILE + ".new"), pages.toByteArray());
+        Files.move(written, nodeDir.resolve(KNOWN_FILE), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private AccessList readKnown() {
+        final Path file = nodeDir.resolve(KNOWN_FILE);
+        if (!Files.exists(file)) {
+            return null;
+        }
+        try {
+            final UnsafeBuffer pages = new UnsafeBuffer(Files.readAllBytes(file));
+            KeyPageDecoder page = KeyPages.decoder(pages, 0);
+            AccessList list = KeyPages.append(AccessList.OPEN, page);
+            while (page.nextCursor() != KeyPages.NO_MORE) {
+                page = KeyPages.decoder(pages, page.limit());
+                list = KeyPages.append(list, page);
+            }
+            return list;
+        } catch (final IOException | RuntimeException damage) {
+            log.accept(
+                    file
+                            + " can't be read: until there is a leader, only "
+                            + KEY_FILE
+                            + " beside it counts as an operator's key");
+            return AccessList.OPEN
+                    .add(Grant.of("node", identity().publicKey(), KeyRole.OPERATOR))
+                    .require(true);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.berth.node;
+
+import io.aeron.CommonContext;
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.driver.Configuration;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.berth.transport.DriverSetup;
+import io.berth.transport.ProcessClock;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.AgentInvoker;
+
+/** The settings of a node's media driver and archive. */
+final class TransportContexts {
+    static final long IMAGE_LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
+    static final long CYCLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int COUNTERS_LENGTH = 4 << 20;
+
+    private TransportContexts() {}
+
+    static MediaDriver.Context driver(final BerthNode.Context ctx) {
+        final NodeConfiguration configuration = ctx.configuration();
+        final boolean dev = configuration.profile() == NodeProfile.DEV;
+        final MediaDriver.Context driver =
+                DriverSetup.newContext(dev ? ctx.waits().node() : null)
+                        .aeronDirectoryName(configuration.aeronDir().toString())
+                        .warnIfDirectoryExists(false)
+                        .threadingMode(dev ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)
+                        .nameResolver(new MemberNameResolver(configuration.members()))
+                        // What is added to the driver goes through a thread for names, one by
+                        // one; a new leader adds a publication for each session and does
+                        // nothing else meanwhile.
+                        .asyncExecutorEnabled(!MemberEndpoints.areLiterals(configuration.members()))
+                        .termBufferSparseFile(true)
+                        .mtuLength(BerthNode.MTU_LENGTH)
+                        .ipcMtuLength(BerthNode.MTU_LENGTH)
+                        .publicationTermBufferLength(configuration.profile().ipcTermLength)
+                        .ipcTermBufferLength(configuration.profile().ipcTermLength)
+                        .counterValuesBufferLength(COUNTERS_LENGTH)
+                        .spiesSimulateConnection(true)
+                        .imageLivenessTimeoutNs(IMAGE_LIVENESS_NS + 3 * configuration.pausesNs())
+                        .timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(100))
+                        .publicationLingerTimeoutNs(TimeUnit.MILLISECONDS.toNanos(500))
+                        .conductorCycleThresholdNs(CYCLE_THRESHOLD_NS)
+                        .senderCycleThresholdNs(CYCLE_THRESHOLD_NS)
+                        .receiverCycleThresholdNs(CYCLE_THRESHOLD_NS)
+                        .errorHandler(ctx.errorHandler());
+        if (System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
+            driver.sendChannelEndpointSupplier(ctx.setupRepeater());
+        }
+        if (!dev) {
+            driver.conductorIdleStrategy(ctx.newParkingStrategy())
+                    .conductorThreadFactory(NodeThreads.named(NodeThreads.DRIVER))
+                    .senderIdleStrategy(ctx.setupRepeater().pollingWhileIdle(ctx.newIdleStrategy()))
+                    .senderThreadFactory(NodeThreads.named(NodeThreads.SENDER))
+                    .receiverIdleStrategy(ctx.newIdleStrategy())
+                    .receiverThreadFactory(NodeThreads.named(NodeThreads.RECEIVER));
+        }
+        return driver;
+    }
+
+    static Archive.Context archive(final BerthNode.Context ctx, final AgentInvoker driverInvoker) {
+        final NodeConfiguration configuration = ctx.configuration();
+        final MemberEndpoints self = configuration.self();
+        final boolean dev = configuration.profile() == NodeProfile.DEV;
+        final Archive.Context archive =
+                new Archive.Context()
+                        .aeronDirectoryName(configuration.aeronDir().toString())
+                        .archiveDir(configuration.nodeDir().resolve("archive").toFile())
+                        .controlChannel("aeron:udp?endpoint=" + self.archive())
+                        .localControlChannel(CommonContext.IPC_CHANNEL)
+                        .replicationChannel(
+                                "aeron:udp?endpoint=" + MemberEndpoints.host(self.archive()) + ":0")
+                        .recordingEventsEnabled(false)
+                        .threadingMode(
+                                dev ? ArchiveThreadingMode.INVOKER : ArchiveThreadingMode.DEDICATED)
+                        .idleStrategySupplier(ctx::newParkingStrategy)
+                        .threadFactory(NodeThreads.named(NodeThreads.ARCHIVE))
+                        .recorderIdleStrategySupplier(ctx::newIdleStrategy)
+                        .recorderThreadFactory(NodeThreads.named(NodeThreads.RECORDER))
+                        .replayerIdleStrategySupplier(ctx::newParkingStrategy)
+                        .replayerThreadFactory(NodeThreads.named(NodeThreads.REPLAYER))
+                        .segmentFileLength(configuration.archiveSegmentLength())
+                        .fileSyncLevel(configuration.fileSyncLevel())
+                        .catalogFileSyncLevel(configuration.fileSyncLevel())
+                        .lowStorageSpaceThreshold(DiskSpace.LEAST_FOR_ARCHIVE)
+                        .controlTermBufferLength(64 << 10)
+                        .epochClock(ProcessClock.INSTANCE)
+                        .conductorCycleThresholdNs(CYCLE_THRESHOLD_NS)
+                        .errorHandler(ctx.errorHandler());
+        if (driverInvoker != null) {
+            archive.mediaDriverAgentInvoker(driverInvoker);
+        }
+        return archive;
+    }
+}
