@@ -11,6 +11,15 @@ public final class NodeStorage {
         LOW
     }
 
+    /**
+     * Of the backups that the node writes by itself.
+     *
+     * @param newestS time of the state in the newest, in seconds since 1970; 0: there is none.
+     * @param intervalS seconds between two; 0: it writes none.
+     */
+    public record Backups(long newestS, long intervalS, long failures) {}
+
+    private volatile Backups backups = new Backups(0, 0, 0);
     private volatile long freeBytes = -1;
     private volatile Level level = Level.AMPLE;
     private volatile boolean fitsSnapshot = true;
@@ -34,7 +43,21 @@ public final class NodeStorage {
         return level;
     }
 
-    boolean fitsSnapshot() {
+    /** Says how backups go. */
+    public void backups(final Backups backups) {
+        this.backups = backups;
+    }
+
+    void publish(final ServiceCounters counters) {
+        counters.set(ServiceCounters.Kind.DISK_FREE, freeBytes);
+        counters.set(ServiceCounters.Kind.DISK_LEVEL, level.ordinal());
+        counters.set(ServiceCounters.Kind.BACKUP_TIME, backups.newestS);
+        counters.set(ServiceCounters.Kind.BACKUP_INTERVAL, backups.intervalS);
+        counters.set(ServiceCounters.Kind.BACKUP_FAILURES, backups.failures);
+    }
+
+    /** Whether the disk has room for a snapshot. */
+    public boolean fitsSnapshot() {
         return fitsSnapshot;
     }
 

@@ -314,8 +314,7 @@ public final class PlacementClusteredService implements ClusteredService {
         if (heapUse.poll(nowNs)) {
             counters.set(ServiceCounters.Kind.ALLOCATED_BYTES, heapUse.allocatedBytes());
             counters.set(ServiceCounters.Kind.COLLECTIONS, heapUse.collections());
-            counters.set(ServiceCounters.Kind.DISK_FREE, storage.freeBytes());
-            counters.set(ServiceCounters.Kind.DISK_LEVEL, storage.level().ordinal());
+            storage.publish(counters);
         }
         return 0;
     }

@@ -49,6 +49,11 @@ public final class ServiceCounters implements AutoCloseable {
         DISK_FREE("berth-disk-free"),
         /** 0: the disk has room, 1: an operator should make some, 2: clients hold calls back. */
         DISK_LEVEL("berth-disk-level"),
+        /** Of the state in the node's newest backup, in seconds since 1970; 0: it has none. */
+        BACKUP_TIME("berth-backup-time"),
+        /** Seconds between two backups; 0: the node writes none. */
+        BACKUP_INTERVAL("berth-backup-interval"),
+        BACKUP_FAILURES("berth-backup-failures"),
         /** What the cell decides by. */
         FEATURE_LEVEL("berth-feature-level"),
         /** What it is to decide by from the next term on. */

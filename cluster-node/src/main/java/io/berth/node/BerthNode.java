@@ -61,6 +61,7 @@ public final class BerthNode implements AutoCloseable {
     private final DriverDirectory driverDirectory;
     private ElectionWatchdog watchdog;
     private StorageKeeper storageKeeper;
+    private BackupKeeper backupKeeper;
     private KeyWatch keyWatch;
 
     private BerthNode(
@@ -90,6 +91,7 @@ public final class BerthNode implements AutoCloseable {
         }
         node.watchdog = ElectionWatchdog.startFor(context);
         node.storageKeeper = StorageKeeper.startFor(context);
+        node.backupKeeper = BackupKeeper.startFor(context);
         node.keyWatch = KeyWatch.start(context.configuration().keys(), context.log());
         return node;
     }
@@ -104,7 +106,7 @@ public final class BerthNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(watchdog, storageKeeper, keyWatch);
+        CloseHelper.quietCloseAll(watchdog, storageKeeper, backupKeeper, keyWatch);
         runtime.close();
         driverDirectory.close();
     }

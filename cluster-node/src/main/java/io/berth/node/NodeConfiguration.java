@@ -46,6 +46,8 @@ public record NodeConfiguration(
         long lowStorageBytes,
         long minSharedMemory,
         int outboxMessages,
+        BackupSettings backup,
+        RestartMode restart,
         List<EntrySkip> skips,
         CellSettings cell) {
     static final int DEFAULT_SESSIONS = 256;
@@ -109,7 +111,8 @@ public record NodeConfiguration(
                                 FailoverProfile.class,
                                 FailoverProfile.DEFAULT));
         final Path keysFile = properties.path("berth.keys.file");
-        requireApart(aeronDir, nodeDir, keysFile);
+        final BackupSettings backup = BackupSettings.read(properties, nodeDir);
+        requireApart(aeronDir, nodeDir, keysFile, backup.directory());
         final KeyFile keys =
                 keysFile == null
                         ? KeyFile.of(List.of())
@@ -150,6 +153,8 @@ public record NodeConfiguration(
                                 1L << 40),
                         properties.size("berth.shm.min", -1, 0, 1L << 40),
                         properties.number("berth.outbox.messages", 4_096, 16, 1 << 20),
+                        backup,
+                        RestartMode.read(properties),
                         SkipProperty.parse(properties.text(SkipProperty.KEY)),
                         CellConfiguration.read(properties, new SecureRandom()));
         if (properties.text("berth.ingress.term") != null) {
@@ -184,6 +189,16 @@ public record NodeConfiguration(
             }
         }
         throw new IllegalStateException("node is not among its members");
+    }
+
+    /** Where clients reach the nodes: {@code 0=host:port,1=host:port,…}. */
+    public String ingress() {
+        return MemberEndpoints.ingressEndpoints(members);
+    }
+
+    /** Of all nodes of the cell. */
+    public List<Integer> memberIds() {
+        return members.stream().map(MemberEndpoints::id).toList();
     }
 
     private static int nodeId(final ProcessProperties properties) {
@@ -230,11 +245,13 @@ public record NodeConfiguration(
     }
 
     /** The driver's directory may be in that of the node, but not where its data is. */
-    private static void requireApart(final Path aeronDir, final Path nodeDir, final Path keysFile) {
+    private static void requireApart(
+            final Path aeronDir, final Path nodeDir, final Path keysFile, final Path backups) {
         final Map<String, Path> lasting = new LinkedHashMap<>();
         lasting.put("berth.node.dir", nodeDir);
         lasting.put("the archive of berth.node.dir", nodeDir.resolve("archive"));
         lasting.put("the log of berth.node.dir", nodeDir.resolve("cluster"));
+        lasting.put("berth.backup.dir", backups);
         if (keysFile != null) {
             lasting.put("berth.keys.file", keysFile.toAbsolutePath().normalize());
         }

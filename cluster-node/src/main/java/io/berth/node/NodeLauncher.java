@@ -39,9 +39,10 @@ public final class NodeLauncher {
     private final PrintStream out;
     private final PrintStream err;
     private final Consumer<BerthNode.Context> customiser;
-    private final CountDownLatch ended = new CountDownLatch(1);
+
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicBoolean stopRequested = new AtomicBoolean();
+    private volatile Run run = new Run(new String[0]);
     private volatile String process = "berth node";
 
     public NodeLauncher(final PrintStream out, final PrintStream err) {
@@ -88,7 +89,7 @@ public final class NodeLauncher {
     /** Asks a running node to end. Safe from any thread. */
     public void stop() {
         stopRequested.set(true);
-        ended.countDown();
+        run.ended.countDown();
     }
 
     /**
@@ -99,7 +100,16 @@ public final class NodeLauncher {
      */
     public int run(final String[] args) {
         try {
-            return runNode(configuration(args));
+            while (true) {
+                run = new Run(args);
+                final NodeConfiguration configuration = configuration(args);
+                final int code = runNode(configuration);
+                if (!run.isRestart
+                        || stopRequested.get()
+                        || configuration.restart() == RestartMode.EXIT) {
+                    return code;
+                }
+            }
         } catch (final NodeStartException e) {
             log(err, e.getMessage());
             return e.exitCode();
@@ -129,45 +139,60 @@ public final class NodeLauncher {
             StartChecks.ports(configuration);
             process = "berth node " + configuration.nodeId();
             final ProcessLog log = new ProcessLog(err, process);
-            NodeRejoin.run(configuration, log, stopRequested::get);
-            if (stopRequested.get()) {
-                // It may have no data yet: then it must not vote, not even for a moment.
-                log(out, "stopped");
-                return EXIT_OK;
+            try (ControlServer control = new ControlServer(configuration, log, run)) {
+                return runParts(configuration, locks, control, log);
             }
-            final BerthNode.Context context =
-                    new BerthNode.Context(configuration)
-                            .driverDirectory(locks.driverDirectory())
-                            .log(log)
-                            .terminationHook(ended::countDown);
-            customiser.accept(context);
-            final BerthNode node = BerthNode.launch(context);
-            try {
-                log(out, "ready");
-                out.flush();
-                awaitEnd();
-            } finally {
-                CloseGuard.close(node::close, closeLimitMs(), this::endByForce);
-            }
-            if (stopRequested.get()) {
-                log(out, "stopped");
-                return EXIT_OK;
-            }
-            log.accept("ended unexpectedly");
-            return EXIT_UNEXPECTED;
         }
+    }
+
+    private int runParts(
+            final NodeConfiguration configuration,
+            final NodeLocks locks,
+            final ControlServer control,
+            final ProcessLog log) {
+        NodeRejoin.run(configuration, log, stopRequested::get);
+        if (stopRequested.get()) {
+            // It may have no data yet: then it must not vote, not even for a moment.
+            log(out, "stopped");
+            return EXIT_OK;
+        }
+        final BerthNode.Context context =
+                new BerthNode.Context(configuration)
+                        .driverDirectory(locks.driverDirectory())
+                        .log(log)
+                        .terminationHook(run.ended::countDown);
+        customiser.accept(context);
+        final BerthNode node = BerthNode.launch(context);
+        try {
+            control.admitBy(context.access());
+            log(out, "ready");
+            out.flush();
+            awaitEnd();
+        } finally {
+            CloseGuard.close(node::close, closeLimitMs(), this::endByForce);
+        }
+        if (stopRequested.get()) {
+            log(out, "stopped");
+            return EXIT_OK;
+        }
+        if (run.isRestart) {
+            log(out, "stopped for a restart");
+            return EXIT_OK;
+        }
+        log.accept("ended unexpectedly");
+        return EXIT_UNEXPECTED;
     }
 
     private void awaitEnd() {
         try {
-            ended.await();
+            run.ended.await();
         } catch (final InterruptedException e) {
             stopRequested.set(true);
         }
     }
 
     private long closeLimitMs() {
-        return stopRequested.get() ? CLOSE_TIMEOUT_MS : CLOSE_AFTER_END_TIMEOUT_MS;
+        return stopRequested.get() || run.isRestart ? CLOSE_TIMEOUT_MS : CLOSE_AFTER_END_TIMEOUT_MS;
     }
 
     private void endByForce() {
@@ -177,5 +202,27 @@ public final class NodeLauncher {
 
     private void log(final PrintStream stream, final String line) {
         new ProcessLog(stream, process).accept(line);
+    }
+
+    /** From one start of the node to its end. */
+    private static final class Run implements ControlServer.Restarts {
+        private final CountDownLatch ended = new CountDownLatch(1);
+        private final String[] args;
+        private volatile boolean isRestart;
+
+        Run(final String[] args) {
+            this.args = args;
+        }
+
+        @Override
+        public void check() {
+            NodeConfiguration.load(Path.of(args[0]));
+        }
+
+        @Override
+        public void restart() {
+            isRestart = true;
+            ended.countDown();
+        }
     }
 }

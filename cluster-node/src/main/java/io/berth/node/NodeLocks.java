@@ -19,26 +19,38 @@ import org.agrona.CloseHelper;
  * operating system gives the locks back at any kind of death, so a restart right after SIGKILL
  * passes and a second node does not.
  */
-final class NodeLocks implements AutoCloseable {
+public final class NodeLocks implements AutoCloseable {
     static final String LOCK_FILE = "node.lock";
 
     private final List<FileChannel> channels = new ArrayList<>();
     private DriverDirectory driverDirectory;
 
     static NodeLocks acquire(final NodeConfiguration configuration) {
-        final NodeLocks locks = new NodeLocks();
+        final NodeLocks locks = ofData(configuration.nodeDir());
         try {
-            createDirectory("berth.node.dir", configuration.nodeDir());
             final Path aeronParent = configuration.aeronDir().getParent();
             if (aeronParent == null) {
                 throw NodeStartException.badConfiguration("berth.aeron.dir must not be the root");
             }
             createDirectory("berth.aeron.dir", aeronParent);
-            locks.lock(
-                    "berth.node.dir",
-                    configuration.nodeDir(),
-                    configuration.nodeDir().resolve(LOCK_FILE));
             locks.driverDirectory = takeDriverDirectory(configuration.aeronDir());
+            return locks;
+        } catch (final RuntimeException e) {
+            locks.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Keeps a node from starting while a tool works on its data.
+     *
+     * @throws NodeStartException when the node runs, or its directory can't be written.
+     */
+    public static NodeLocks ofData(final Path nodeDir) {
+        final NodeLocks locks = new NodeLocks();
+        try {
+            createDirectory("berth.node.dir", nodeDir);
+            locks.lock("berth.node.dir", nodeDir, nodeDir.resolve(LOCK_FILE));
             return locks;
         } catch (final RuntimeException e) {
             locks.close();

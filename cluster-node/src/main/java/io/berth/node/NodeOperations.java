@@ -9,6 +9,7 @@ import io.berth.cluster.ServiceCounters;
 import java.io.File;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Path;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.agrona.collections.Int2IntHashMap;
@@ -73,10 +74,13 @@ public final class NodeOperations implements AutoCloseable {
      */
     public static boolean requestSnapshot(final Path aeronDir) {
         try (NodeOperations operations = open(aeronDir)) {
-            final AtomicCounter toggle =
-                    ClusterControl.findControlToggle(operations.counters, CLUSTER_ID);
-            return toggle != null && ClusterControl.ToggleState.SNAPSHOT.toggle(toggle);
+            return operations.requestSnapshot();
         }
+    }
+
+    boolean requestSnapshot() {
+        final AtomicCounter toggle = ClusterControl.findControlToggle(counters, CLUSTER_ID);
+        return toggle != null && ClusterControl.ToggleState.SNAPSHOT.toggle(toggle);
     }
 
     /**
@@ -84,8 +88,24 @@ public final class NodeOperations implements AutoCloseable {
      */
     public static long snapshotCount(final Path aeronDir) {
         try (NodeOperations operations = open(aeronDir)) {
-            return operations.value(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID, -1);
+            return operations.snapshotCount();
         }
+    }
+
+    long snapshotCount() {
+        return value(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID, -1);
+    }
+
+    /** Collects Berth's own counters by label, and the newest counter of each type. */
+    void collect(final Map<String, Long> byLabel, final Map<Integer, Long> byType) {
+        counters.forEach(
+                (id, typeId, key, label) -> {
+                    final long value = counters.getCounterValue(id);
+                    byType.put(typeId, value);
+                    if (label.startsWith("berth-")) {
+                        byLabel.put(label, value);
+                    }
+                });
     }
 
     /**

@@ -1,0 +1,71 @@
+package io.berth.node;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** A directory that a backup is written to. Closed before it is complete, it keeps none of it. */
+final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
+    private static final Pattern SEGMENT = Pattern.compile("archive/\\d{1,19}-\\d{1,19}\\.rec");
+    private static final Set<String> OTHERS =
+            Set.of(SnapshotBackup.CATALOG, SnapshotBackup.RECORDING_LOG, BackupManifest.FILE);
+
+    private final Path directory;
+    private final List<Path> made = new ArrayList<>();
+
+    BackupDirectory(final Path directory) throws IOException {
+        this.directory =
+                Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
+    }
+
+    /** Names may come from the network: only those of a backup are taken. */
+    @Override
+    public void put(final String name, final SnapshotBackup.Content content) throws IOException {
+        if (!OTHERS.contains(name) && !SEGMENT.matcher(name).matches()) {
+            throw new IOException("it has a file that belongs to no backup");
+        }
+        final Path file = directory.resolve(name);
+        if (!Files.isDirectory(file.getParent())) {
+            // The state holds the secrets by which clients resume.
+            made.add(
+                    Files.createDirectory(
+                            file.getParent(),
+                            PosixFilePermissions.asFileAttribute(
+                                    PosixFilePermissions.fromString("rwx------"))));
+        }
+        made.add(Files.createFile(file));
+        try (OutputStream out = Files.newOutputStream(file)) {
+            content.writeTo(out);
+        }
+    }
+
+    /** Brings all to the disk, where it stays. */
+    BackupManifest complete() throws IOException {
+        if (!OTHERS.stream().map(directory::resolve).allMatch(made::contains)) {
+            throw new EOFException("it was cut off");
+        }
+        final BackupManifest manifest = BackupManifest.read(directory);
+        for (final Path path : made) {
+            try (FileChannel channel = FileChannel.open(path)) {
+                channel.force(true);
+            }
+        }
+        made.clear();
+        return manifest;
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (int i = made.size() - 1; i >= 0; i--) {
+            Files.deleteIfExists(made.get(i));
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.berth.node;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * What a backup says of itself, in a file that is written last: a directory without it is no
+ * backup.
+ *
+ * @param cluster directory or addresses of the cell that it was taken of.
+ * @param node whose data it holds.
+ * @param cellEpoch highest cell epoch that was known by then.
+ * @param bytes of all its other files.
+ * @param takenAt the time of the state in it.
+ */
+public record BackupManifest(String cluster, int node, int cellEpoch, long bytes, String takenAt) {
+    static final String FILE = "backup.properties";
+
+    /** Makes a directory that has all the rest a backup. */
+    public void write(final Path directory) throws IOException {
+        Files.write(directory.resolve(FILE), toBytes());
+    }
+
+    byte[] toBytes() {
+        return new Fields()
+                .with("cluster", cluster)
+                .with("node", node)
+                .with("cell.epoch", cellEpoch)
+                .with("bytes", bytes)
+                .with("taken.at", takenAt)
+                .toBytes();
+    }
+
+    /** Reads that of the backup in a directory. */
+    public static BackupManifest read(final Path directory) throws IOException {
+        try (InputStream in = Files.newInputStream(directory.resolve(FILE))) {
+            final Fields fields = Fields.read(in);
+            return new BackupManifest(
+                    fields.text("cluster"),
+                    (int) fields.number("node"),
+                    (int) fields.number("cell.epoch"),
+                    fields.number("bytes"),
+                    fields.text("taken.at"));
+        }
+    }
+}

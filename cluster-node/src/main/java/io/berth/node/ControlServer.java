@@ -1,0 +1,247 @@
+package io.berth.node;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.nio.file.FileSystemException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Does for an operator what only this node can: HTTP on the address and port number of its ingress.
+ * It reads counters and files on threads of its own, so it is off the path of calls and needs no
+ * majority. {@link ControlClient} is the other side.
+ */
+final class ControlServer implements AutoCloseable {
+    private static final int THREADS = 8;
+    private static final int CONNECTIONS = 64;
+    private static final long IDLE_THREAD_S = 30;
+
+    private final NodeConfiguration configuration;
+    private final Consumer<String> log;
+    private final Restarts restarts;
+    private final LocalControl node;
+    private final ControlGate gate = new ControlGate();
+    private final long run = ThreadLocalRandom.current().nextLong();
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(
+                    THREADS,
+                    THREADS,
+                    IDLE_THREAD_S,
+                    TimeUnit.SECONDS,
+                    new ArrayBlockingQueue<>(CONNECTIONS),
+                    ControlServer::newThread);
+    private volatile NodeAccess access;
+    private HttpServer server;
+
+    /** What runs the node. */
+    interface Restarts {
+        /**
+         * Throws one line where the node would not start again with its settings as they are now.
+         */
+        void check();
+
+        /** Returns at once. */
+        void restart();
+    }
+
+    /** Starts to serve. A node whose port can't be had runs without. */
+    ControlServer(
+            final NodeConfiguration configuration,
+            final Consumer<String> log,
+            final Restarts restarts) {
+        this.configuration = configuration;
+        this.log = log;
+        this.restarts = restarts;
+        node =
+                new LocalControl(
+                        configuration.ingress(),
+                        configuration.nodeId(),
+                        configuration.nodeDir(),
+                        configuration.aeronDir());
+        access = new NodeAccess(configuration, log);
+        threads.allowCoreThreadTimeOut(true);
+        // The JDK's server takes its limits from nowhere else; times are seconds.
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "600");
+        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+        System.getProperties()
+                .putIfAbsent("jdk.httpserver.maxConnections", Integer.toString(CONNECTIONS));
+        final String address = configuration.self().ingress();
+        try {
+            server =
+                    HttpServer.create(
+                            new InetSocketAddress(
+                                    MemberEndpoints.host(address), MemberEndpoints.port(address)),
+                            CONNECTIONS);
+            server.createContext("/", this::handle);
+            server.setExecutor(threads);
+            server.start();
+        } catch (final IOException e) {
+            log.accept(
+                    "warning: TCP port "
+                            + address
+                            + " can't be bound ("
+                            + e.getMessage()
+                            + "): 'berth cluster' does not reach this node by address");
+        }
+    }
+
+    /** Takes the keys from the node that now runs. */
+    void admitBy(final NodeAccess running) {
+        access = running;
+    }
+
+    private static Thread newThread(final Runnable work) {
+        final Thread thread = new Thread(work, "berth-control");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    private void handle(final HttpExchange exchange) throws IOException {
+        try (exchange) {
+            try {
+                final String refusal = gate.refusal(exchange, access);
+                if (refusal == null) {
+                    serve(exchange);
+                } else {
+                    refuse(exchange, HttpURLConnection.HTTP_FORBIDDEN, refusal);
+                }
+            } catch (final FileSystemException e) {
+                refuse(
+                        exchange,
+                        HttpURLConnection.HTTP_CONFLICT,
+                        e.getFile() + ": " + NodeLocks.reason(e));
+            } catch (final IOException | RuntimeException e) {
+                refuse(exchange, HttpURLConnection.HTTP_CONFLICT, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private void serve(final HttpExchange exchange) throws IOException {
+        final String argument = exchange.getRequestURI().getQuery();
+        switch (exchange.getRequestURI().getPath()) {
+            case "/report" -> answer(exchange, report().toFields());
+            case "/disk" -> answer(exchange, node.disk().toFields());
+            case "/snapshots" ->
+                    answer(
+                            exchange,
+                            new Fields()
+                                    .with(
+                                            "positions",
+                                            node.snapshots().stream()
+                                                    .map(String::valueOf)
+                                                    .collect(Collectors.joining(","))));
+            case "/snapshot" ->
+                    answer(exchange, new Fields().with("accepted", node.requestSnapshot() ? 1 : 0));
+            case "/purge" -> {
+                begin("a purge", exchange);
+                final NodeLog.Purged purged = node.purge(Fields.parse(argument));
+                answer(
+                        exchange,
+                        new Fields()
+                                .with("segments", purged.segments())
+                                .with("snapshots", purged.snapshots()));
+            }
+            case "/backup" -> backup(exchange);
+            case "/restart" -> restart(exchange, Fields.parse(argument));
+            default ->
+                    refuse(
+                            exchange,
+                            HttpURLConnection.HTTP_NOT_FOUND,
+                            "its version does not know this request");
+        }
+    }
+
+    private NodeReport report() {
+        final Map<String, Long> byLabel = new TreeMap<>();
+        final Map<Integer, Long> byType = new TreeMap<>();
+        try (NodeOperations operations = NodeOperations.open(configuration.aeronDir())) {
+            operations.collect(byLabel, byType);
+        } catch (final IllegalStateException starting) {
+            // It has no counters yet, which says just that.
+        }
+        return new NodeReport(
+                configuration.nodeId(), configuration.ingress(), run, byLabel, byType);
+    }
+
+    /** A node that has not joined its cell may not know yet who is kept out. */
+    private void begin(final String what, final HttpExchange exchange) throws IOException {
+        if (!NodeOperations.readStatus(configuration.aeronDir()).isSettled()) {
+            throw new IOException("it neither leads nor follows");
+        }
+        log.accept(exchange.getRemoteAddress().getAddress().getHostAddress() + " asks for " + what);
+    }
+
+    private void backup(final HttpExchange exchange) throws IOException {
+        begin("a backup", exchange);
+        final SnapshotBackup backup = new SnapshotBackup(configuration.nodeDir());
+        exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+        try (ZipOutputStream zip = new ZipOutputStream(exchange.getResponseBody())) {
+            // For its checksums alone: the processors of a leader have better to do.
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            backup.writeTo(
+                    (name, content) -> {
+                        zip.putNextEntry(new ZipEntry(name));
+                        content.writeTo(zip);
+                    },
+                    node.cell(),
+                    node.node());
+        }
+    }
+
+    /** Only the run that was meant: a request that comes twice restarts once. */
+    private void restart(final HttpExchange exchange, final long meant) throws IOException {
+        if (meant != run) {
+            throw new IOException("it was restarted meanwhile");
+        }
+        begin("a restart", exchange);
+        restarts.check();
+        answer(exchange, new Fields().with("mode", configuration.restart()));
+        restarts.restart();
+    }
+
+    private static void answer(final HttpExchange exchange, final Fields fields)
+            throws IOException {
+        send(exchange, HttpURLConnection.HTTP_OK, fields);
+    }
+
+    private static void refuse(final HttpExchange exchange, final int status, final String reason)
+            throws IOException {
+        send(exchange, status, new Fields().with("error", reason));
+    }
+
+    private static void send(final HttpExchange exchange, final int status, final Fields fields)
+            throws IOException {
+        if ("HEAD".equals(exchange.getRequestMethod())) {
+            exchange.sendResponseHeaders(status, -1);
+            return;
+        }
+        final byte[] bytes = fields.toBytes();
+        exchange.getResponseHeaders().set("Content-Type", "text/plain");
+        exchange.sendResponseHeaders(status, bytes.length);
+        try (OutputStream out = exchange.getResponseBody()) {
+            out.write(bytes);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (server != null) {
+            server.stop(0);
+        }
+        threads.shutdownNow();
+    }
+}

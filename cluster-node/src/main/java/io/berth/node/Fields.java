@@ -1,0 +1,81 @@
+package io.berth.node;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/** Named values in the format of {@link Properties}: answers of the control service, manifests. */
+final class Fields {
+    private static final int MOST_BYTES = 256 << 10;
+
+    private final Properties values = new Properties();
+
+    static Fields read(final InputStream in) throws IOException {
+        final byte[] bytes = in.readNBytes(MOST_BYTES + 1);
+        if (bytes.length > MOST_BYTES) {
+            throw new IOException("it says more than " + MOST_BYTES + " bytes");
+        }
+        final Fields fields = new Fields();
+        try {
+            fields.values.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
+        } catch (final IllegalArgumentException e) {
+            throw new IOException("what it says can't be read", e);
+        }
+        return fields;
+    }
+
+    Fields with(final String name, final Object value) {
+        values.setProperty(name, value.toString());
+        return this;
+    }
+
+    /** Adds each value under its key behind a prefix. */
+    Fields withAll(final String prefix, final Map<?, Long> numbers) {
+        numbers.forEach((key, value) -> with(prefix + key, value));
+        return this;
+    }
+
+    /** Empty where there is none. Without control characters: it may be printed. */
+    String text(final String name) {
+        return values.getProperty(name, "").replaceAll("\\p{Cc}", " ");
+    }
+
+    long number(final String name) throws IOException {
+        return parse(values.getProperty(name, ""));
+    }
+
+    /** What {@link #withAll} has added. */
+    Map<String, Long> numbers(final String prefix) throws IOException {
+        final Map<String, Long> numbers = new TreeMap<>();
+        for (final String name : values.stringPropertyNames()) {
+            if (name.startsWith(prefix)) {
+                numbers.put(name.substring(prefix.length()), number(name));
+            }
+        }
+        return numbers;
+    }
+
+    static long parse(final String number) throws IOException {
+        try {
+            return Long.parseLong(number);
+        } catch (final NumberFormatException e) {
+            throw new IOException("a number is missing in what it says", e);
+        }
+    }
+
+    byte[] toBytes() {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            values.store(bytes, null);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+}

@@ -1,0 +1,18 @@
+package io.berth.node;
+
+import io.berth.config.ProcessProperties;
+
+/** How a node restarts when an operator asks for it over the network. */
+public enum RestartMode {
+    /** The process ends, and what supervises it starts the version that is installed. */
+    EXIT,
+    /** The node reads its settings and starts anew in its process, which needs no supervisor. */
+    IN_PROCESS;
+
+    static RestartMode read(final ProcessProperties properties) {
+        final boolean isService =
+                Long.toString(ProcessHandle.current().pid())
+                        .equals(System.getenv("SYSTEMD_EXEC_PID"));
+        return properties.choice("berth.restart", RestartMode.class, isService ? EXIT : IN_PROCESS);
+    }
+}
