@@ -1,5 +1,6 @@
 package io.berth.ops;
 
+import io.berth.client.transport.KeyFinder;
 import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
 import io.berth.ops.command.ClusterCommand;
@@ -104,6 +105,9 @@ public final class BerthCommand {
                     "berth: this takes more than the %d MB of memory that a command has; BERTH_JAVA_OPTS=-Xmx4g gives it 4 GB%n",
                     Runtime.getRuntime().maxMemory() >> 20);
             return FAILED;
+        } finally {
+            // --key counts for one command.
+            KeyFinder.prefer(null);
         }
     }
 

@@ -2,11 +2,13 @@ package io.berth.config;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -14,7 +16,7 @@ import java.util.regex.Pattern;
  * that would lose what a person meant: Windows paths keep their backslashes, and a backslash at the
  * end of a line does not swallow the setting in the next.
  */
-final class SettingsFile {
+public final class SettingsFile {
     private static final Pattern SETTING = Pattern.compile("\\s*berth\\.[\\w.]+\\s*[=:].*");
     private static final Pattern WINDOWS_PATH =
             Pattern.compile("[^=:]*[=:]\\s*[\"']?(?:[A-Za-z]:\\\\|\\\\\\\\)(?!\\\\).*");
@@ -38,6 +40,21 @@ final class SettingsFile {
             }
             add(text.toString(), first + 1);
         }
+    }
+
+    /**
+     * What a file of {@code name = value} lines means, in its order.
+     *
+     * @param warnings hears what may not do what was meant.
+     */
+    public static Map<String, String> read(final Path path, final Consumer<String> warnings)
+            throws IOException {
+        final SettingsFile file = new SettingsFile(TextFile.lines(path, 1 << 20));
+        file.warnings.forEach(warnings);
+        final Map<String, String> values = new LinkedHashMap<>();
+        file.entries.forEach(
+                (key, entry) -> values.put(SettingText.meant(key), SettingText.meant(entry.value)));
+        return values;
     }
 
     /** By key, in the order of the file. */

@@ -1,7 +1,7 @@
 package io.berth.ops.cluster;
 
+import io.berth.node.BackupManifest;
 import io.berth.node.EpochFiles;
-import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;
@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,101 +18,95 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Copies the state of a local cluster: log and archive of one node that does not run. Of a running
- * cluster that is a follower, which is stopped for the copy and started again; files of a running
- * node change under the copy and are never taken. Of a stopped cluster it is the node that wrote
+ * Takes a backup into a directory of this machine. Of a running cell that is a new snapshot, which
+ * the leader hands out. Of a stopped local cluster it is log and archive of the node that wrote
  * last.
  */
 public final class ClusterBackup {
-    private static final Duration LEADER_LIMIT = Duration.ofSeconds(10);
     private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(60);
-    private static final Duration CAUGHT_UP_LIMIT = Duration.ofSeconds(60);
-    private static final Duration STOP_GRACE = Duration.ofSeconds(20);
 
-    private final LocalCluster cluster;
+    private final ClusterNodes cluster;
     private final Consumer<String> lines;
 
-    public ClusterBackup(final LocalCluster cluster, final Consumer<String> lines) {
+    /** Fills a directory with a backup. */
+    interface Source {
+        BackupManifest writeTo(Path target) throws IOException;
+    }
+
+    public ClusterBackup(final ClusterNodes cluster, final Consumer<String> lines) {
         this.cluster = cluster;
         this.lines = lines;
     }
 
-    /**
-     * Takes a backup into a directory that is empty or not there.
-     *
-     * @throws UserError where it would not be safe; nothing has been stopped or written then.
-     */
+    /** Takes a backup into a directory that is empty or not there. @return the report. */
     public Map<String, Object> take(final Path to) {
+        return take(to, this::write, lines);
+    }
+
+    private BackupManifest write(final Path target) throws IOException {
+        if (cluster instanceof LocalCluster local
+                && local.nodes().stream().noneMatch(LocalProcess::isRunning)) {
+            final int node =
+                    Collections.max(
+                            local.ids(),
+                            Comparator.comparingLong(id -> lastWrittenMs(local.node(id))));
+            return copy(
+                    local.directory().toString(),
+                    node,
+                    highestEpoch(local),
+                    NodeFiles.data(local.node(node)),
+                    target);
+        }
+        final int leader =
+                (int) new SnapshotTool(cluster).take(SNAPSHOT_LIMIT, lines).get("leader");
+        try {
+            return cluster.control(leader).backup(target);
+        } catch (final IOException ex) {
+            throw new CheckFailed(
+                    "no backup of node %s in %s: %s".formatted(leader, target, Errors.reason(ex)),
+                    ex);
+        }
+    }
+
+    static Map<String, Object> take(
+            final Path to, final Source source, final Consumer<String> lines) {
         final Path target = to.toAbsolutePath().normalize();
         checkEmpty(target);
-        final long running = cluster.nodes().stream().filter(LocalProcess::isRunning).count();
-        if (running == 0) {
-            return copy(lastWriter(), target);
-        }
-        if (running < cluster.nodes().size()) {
-            throw new UserError(
-                    ("only %s of %s nodes run, and a backup stops one of them for the copy: "
-                                    + "start the others first, or stop the cluster")
-                            .formatted(running, cluster.nodes().size()));
-        }
-        if (cluster.nodes().size() < 3) {
-            throw new UserError(
-                    "a backup stops a node for the copy, and the cluster has no majority without"
-                            + " it: stop the cluster first");
-        }
-        return ofRunning(target);
-    }
-
-    private Map<String, Object> ofRunning(final Path target) {
-        new SnapshotTool(cluster).take(SNAPSHOT_LIMIT, lines);
-        final int leader = cluster.awaitLeader(LEADER_LIMIT);
-        final int follower = (leader + 1) % cluster.nodes().size();
-        awaitCaughtUp(follower, cluster.view(leader).commitPosition());
-        final LocalProcess node = cluster.node(follower);
-        lines.accept("stopping node " + follower + ", a follower, for the copy");
         try {
-            if (!node.stop(STOP_GRACE)) {
-                throw new CheckFailed(
-                        node.name() + " did not end by itself: its files may not be whole");
+            if (!Files.isDirectory(target)) {
+                Files.createDirectories(target);
             }
-            return copy(follower, target);
-        } finally {
-            cluster.start(node);
-            lines.accept("node " + follower + " is started again");
-            awaitCaughtUp(follower, cluster.view(leader).commitPosition());
-        }
-    }
-
-    private void awaitCaughtUp(final int node, final long position) {
-        if (!Await.until(CAUGHT_UP_LIMIT, () -> cluster.isCaughtUp(node, position))) {
-            throw new CheckFailed(
-                    "node " + node + " has not caught up: " + cluster.view(node) + "; no backup");
-        }
-    }
-
-    private Map<String, Object> copy(final int node, final Path target) {
-        final Path data = NodeFiles.data(cluster.node(node));
-        if (!NodeFiles.areIn(data)) {
-            throw new UserError("node " + node + " has no state to back up in " + data);
-        }
-        try {
-            Files.createDirectories(target);
-            final long bytes = NodeFiles.copy(data, target);
-            final BackupManifest manifest =
-                    BackupManifest.now(cluster, node, highestEpoch(cluster), bytes);
-            manifest.write(target);
+            final BackupManifest manifest = source.writeTo(target);
             lines.accept(
                     "backup of node %s, %s MiB, cell epoch %s, is in %s"
-                            .formatted(node, bytes >> 20, manifest.cellEpoch(), target));
+                            .formatted(
+                                    manifest.node(),
+                                    Math.max(1, manifest.bytes() >> 20),
+                                    manifest.cellEpoch(),
+                                    target));
             final Map<String, Object> report = new LinkedHashMap<>();
-            report.put("node", node);
-            report.put("bytes", bytes);
+            report.put("node", manifest.node());
+            report.put("bytes", manifest.bytes());
             report.put("cellEpoch", manifest.cellEpoch());
             report.put("directory", target.toString());
             return report;
         } catch (final IOException ex) {
             throw new UserError("cannot back up to " + target + ": " + Errors.reason(ex), ex);
         }
+    }
+
+    /** Copies the data of a node that does not run. */
+    static BackupManifest copy(
+            final String cell, final int node, final int epoch, final Path data, final Path target)
+            throws IOException {
+        if (!NodeFiles.areIn(data)) {
+            throw new UserError("node " + node + " has no state to back up in " + data);
+        }
+        final BackupManifest manifest =
+                new BackupManifest(
+                        cell, node, epoch, NodeFiles.copy(data, target), Instant.now().toString());
+        manifest.write(target);
+        return manifest;
     }
 
     /** The highest cell epoch that any node has seen in force, by the files beside its state. */
@@ -122,15 +118,8 @@ public final class ClusterBackup {
         return highest;
     }
 
-    private int lastWriter() {
-        return Stream.iterate(0, node -> node + 1)
-                .limit(cluster.nodes().size())
-                .max(Comparator.comparingLong(this::lastWrittenMs))
-                .orElseThrow();
-    }
-
-    private long lastWrittenMs(final int node) {
-        final Path archive = NodeFiles.data(cluster.node(node)).resolve("archive");
+    private static long lastWrittenMs(final LocalProcess node) {
+        final Path archive = NodeFiles.data(node).resolve("archive");
         try (Stream<Path> files = Files.list(archive)) {
             return files.mapToLong(file -> file.toFile().lastModified()).max().orElse(0);
         } catch (final IOException noArchive) {

@@ -1,7 +1,6 @@
 package io.berth.ops.cluster;
 
 import io.berth.client.CellEpochInfo;
-import io.berth.node.EpochFiles;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
@@ -35,30 +34,19 @@ public final class ClusterRestore {
      * the least epoch that the state may be raised to.
      */
     public int replace(final Path from) {
-        final Path source = from.toAbsolutePath().normalize();
-        if (!BackupManifest.isIn(source) || !NodeFiles.areIn(source)) {
-            throw new UserError("no whole backup is in " + source);
-        }
-        final BackupManifest manifest = BackupManifest.read(source);
+        final StoredBackup backup = StoredBackup.in(from);
         failIfANodeRuns();
         try {
-            final int epoch =
-                    Math.max(ClusterBackup.highestEpoch(cluster), manifest.cellEpoch()) + 1;
-            if (epoch > EpochFiles.MAX_EPOCH) {
-                throw new UserError(
-                        "cell epochs are used up: " + EpochFiles.MAX_EPOCH + " is the last");
-            }
+            final int epoch = backup.epochAfter(ClusterBackup.highestEpoch(cluster));
             for (final LocalProcess node : cluster.nodes()) {
-                // The mark comes first: files without it would go on in an epoch that was used.
-                EpochFiles.markRestored(NodeFiles.data(node), epoch);
-                NodeFiles.putAside(NodeFiles.data(node));
-                NodeFiles.copy(source, NodeFiles.data(node));
+                backup.putInto(NodeFiles.data(node), epoch);
                 lines.accept(
                         "state of " + node.name() + " replaced, the former one kept beside it");
             }
             return epoch;
         } catch (final IOException ex) {
-            throw new UserError("cannot restore from " + source + ": " + Errors.reason(ex), ex);
+            throw new UserError(
+                    "cannot restore from " + backup.directory() + ": " + Errors.reason(ex), ex);
         }
     }
 

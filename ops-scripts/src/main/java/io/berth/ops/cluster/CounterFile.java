@@ -4,6 +4,7 @@ import io.aeron.AeronCounters;
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.berth.node.NodeOperations;
+import io.berth.node.NodeReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -48,7 +49,12 @@ public record CounterFile(
                     AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID,
                     AeronCounters.CLUSTER_CLUSTERED_SERVICE_ERROR_COUNT_TYPE_ID);
 
-    private static final CounterFile NONE = new CounterFile(-1, 0, Map.of(), Map.of(), 0, 0);
+    static final CounterFile NONE = new CounterFile(-1, 0, Map.of(), Map.of(), 0, 0);
+
+    /** The counters that a node has told; nothing is known of its process. */
+    static CounterFile of(final NodeReport report) {
+        return new CounterFile(-1, 0, report.byLabel(), report.byType(), 0, 0);
+    }
 
     /** The counters of a process; no counter where it does not run or has none yet. */
     static CounterFile of(final LocalProcess process) {

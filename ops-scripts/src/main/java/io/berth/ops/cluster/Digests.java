@@ -1,14 +1,13 @@
 package io.berth.ops.cluster;
 
 import io.berth.client.DigestMarkInfo;
-import io.berth.ops.Await;
 import io.berth.ops.cell.AdminSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Compares the state of all nodes of a local cluster at one position of the log (rule 37). */
+/** Compares the state of all nodes of a cell at one position of the log (rule 37). */
 public final class Digests {
     /** What reports complain of where {@link #markAndCompare} did not hold. */
     public static final String NOT_SHOWN_EQUAL = "not all nodes have shown equal digests in time";
@@ -22,9 +21,9 @@ public final class Digests {
      *     node does not run.
      */
     public static boolean markAndCompare(
-            final AdminSession cell, final LocalCluster cluster, final Duration limit) {
+            final AdminSession cell, final ClusterNodes cluster, final Duration limit) {
         final DigestMarkInfo mark = cell.markDigest();
-        return Await.until(limit, () -> allEqual(cluster.views(), mark));
+        return cluster.await(limit, () -> allEqual(cluster.views(), mark));
     }
 
     /**

@@ -56,7 +56,7 @@ public final class FeatureLevels {
     }
 
     /** When a level that was set comes into force. */
-    public static String takesForce(final long level) {
+    private static String takesForce(final long level) {
         return ("level %s takes force with the next leader, at the latest when all nodes "
                         + "have been restarted")
                 .formatted(level);

@@ -1,5 +1,7 @@
 package io.berth.ops.cluster;
 
+import io.berth.node.LocalControl;
+import io.berth.node.NodeControl;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
@@ -11,13 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,7 +44,7 @@ import org.agrona.IoUtil;
  * directory with its properties, its log, its pid file and its data. The media drivers' directories
  * are in /dev/shm and go when the cluster is stopped.
  */
-public final class LocalCluster implements AutoCloseable {
+public final class LocalCluster implements ClusterNodes, AutoCloseable {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     private static final Duration GRACE = Duration.ofSeconds(10);
     private static final Duration AFTER_KILL = Duration.ofSeconds(5);
@@ -225,7 +227,7 @@ public final class LocalCluster implements AutoCloseable {
         return changes;
     }
 
-    /** Where clients reach the nodes: {@code 0=host:port,1=host:port,…}. */
+    @Override
     public String ingress() {
         return description.ingress();
     }
@@ -342,51 +344,47 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** What the counters of each node say now. */
-    public List<NodeView> views() {
-        return IntStream.range(0, nodes.size()).mapToObj(this::view).toList();
+    @Override
+    public List<Integer> ids() {
+        return IntStream.range(0, nodes.size()).boxed().toList();
     }
 
-    /** What the counters of one node say now. */
+    @Override
     public NodeView view(final int node) {
-        return NodeView.read(node, nodes.get(node));
+        return NodeView.of(node, node(node).isRunning(), counters(node));
     }
 
-    /** The highest committed position that any node knows. */
-    public long committed() {
-        return views().stream().mapToLong(NodeView::commitPosition).max().orElse(0);
+    @Override
+    public CounterFile counters(final int node) {
+        return CounterFile.of(node(node));
     }
 
-    /** The newest leadership term that any node knows. */
-    public long newestTerm() {
-        return views().stream().mapToLong(NodeView::term).max().orElse(0);
+    @Override
+    public NodeControl control(final int node) {
+        return new LocalControl(
+                directory.toString(),
+                node,
+                NodeFiles.data(node(node)),
+                node(node).aeronDirectory());
     }
 
-    /**
-     * Whether a node leads or follows, in the newest term, with at least this much of the log. One
-     * that was stopped still believes in its old term at first.
-     */
-    public boolean isCaughtUp(final int node, final long position) {
-        final NodeView view = view(node);
-        return view.isSettled() && view.commitPosition() >= position && view.term() >= newestTerm();
+    @Override
+    public void restart(final int node, final Duration grace, final Consumer<String> lines) {
+        final LocalProcess process = node(node);
+        if (!process.stop(grace)) {
+            lines.accept(
+                    "%s had not ended after %s ms and was killed"
+                            .formatted(process.name(), grace.toMillis()));
+        }
+        start(process);
     }
 
-    /**
-     * The node that leads now; empty while none does. With two that say so, the one of the newer
-     * term.
-     */
-    public OptionalInt leader() {
-        return views().stream()
-                .filter(NodeView::isLeader)
-                .max(Comparator.comparingLong(NodeView::term))
-                .map(view -> OptionalInt.of(view.node()))
-                .orElse(OptionalInt.empty());
+    @Override
+    public void failIfEnded(final int node) {
+        failIfEnded(List.of(node(node)));
     }
 
-    /**
-     * Waits until a node leads. @return the node. @throws CheckFailed when none does in time, or a
-     * majority has ended.
-     */
+    @Override
     public int awaitLeader(final Duration limit) {
         return awaitLeader(limit, node -> true);
     }
@@ -419,11 +417,6 @@ public final class LocalCluster implements AutoCloseable {
                             + directory
                             + " does not run; 'berth cluster start' starts it");
         }
-    }
-
-    /** Directory of a node's consensus module, with its control files. */
-    Path clusterDirectory(final int node) {
-        return nodes.get(node).directory().resolve("data").resolve("cluster");
     }
 
     private boolean hasMajority() {

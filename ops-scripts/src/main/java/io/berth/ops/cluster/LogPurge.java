@@ -1,27 +1,25 @@
 package io.berth.ops.cluster;
 
-import io.aeron.exceptions.AeronException;
 import io.berth.node.NodeLog;
-import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * Deletes what no node of a local cluster can need any more: the log before the older of the two
- * newest snapshots, of the member that is furthest behind with them, and snapshots older than those
- * two. Nothing is deleted unless every node runs, leads or follows, and has two snapshots: a node
- * whose snapshots are older than the log of the others could never come back by itself.
+ * Deletes what no node of a cell can need any more: the log before the older of the two newest
+ * snapshots, of the member that is furthest behind with them, and snapshots older than those two.
+ * Nothing is deleted unless every node runs, leads or follows, and has two snapshots: a node whose
+ * snapshots are older than the log of the others could never come back by itself.
  */
 public final class LogPurge {
-    private final LocalCluster cluster;
+    private final ClusterNodes cluster;
 
-    public LogPurge(final LocalCluster cluster) {
+    public LogPurge(final ClusterNodes cluster) {
         this.cluster = cluster;
     }
 
@@ -75,9 +73,9 @@ public final class LogPurge {
                 return nothing("node " + view.node() + " is " + view.role());
             }
         }
-        Await.until(limit, () -> newestOfAll().size() == 1);
+        cluster.await(limit, () -> newestOfAll().size() == 1);
         long position = Long.MAX_VALUE;
-        for (int node = 0; node < views.size(); node++) {
+        for (final int node : cluster.ids()) {
             final List<Long> snapshots = snapshots(node);
             if (snapshots.size() < NodeLog.KEPT_SNAPSHOTS) {
                 return nothing(
@@ -96,14 +94,12 @@ public final class LogPurge {
     private Purged purgeAllTo(final long position) {
         long segments = 0;
         long recordings = 0;
-        for (int node = 0; node < cluster.nodes().size(); node++) {
-            try (NodeLog log =
-                    NodeLog.open(
-                            cluster.clusterDirectory(node), cluster.node(node).aeronDirectory())) {
-                final NodeLog.Purged purged = log.purge(position);
+        for (final int node : cluster.ids()) {
+            try {
+                final NodeLog.Purged purged = cluster.control(node).purge(position);
                 segments += purged.segments();
                 recordings += purged.snapshots();
-            } catch (final AeronException | IllegalStateException ex) {
+            } catch (final IOException ex) {
                 throw new CheckFailed(
                         "node " + node + " did not purge its log: " + ex.getMessage(), ex);
             }
@@ -112,13 +108,18 @@ public final class LogPurge {
     }
 
     private Set<Long> newestOfAll() {
-        return IntStream.range(0, cluster.nodes().size())
-                .mapToObj(this::snapshots)
+        return cluster.ids().stream()
+                .map(this::snapshots)
                 .map(snapshots -> snapshots.isEmpty() ? -1L : snapshots.get(0))
                 .collect(Collectors.toSet());
     }
 
     private List<Long> snapshots(final int node) {
-        return NodeLog.snapshots(cluster.clusterDirectory(node));
+        try {
+            return cluster.control(node).snapshots();
+        } catch (final IOException ex) {
+            throw new CheckFailed(
+                    "node " + node + " does not name its snapshots: " + ex.getMessage(), ex);
+        }
     }
 }

@@ -3,8 +3,11 @@ package io.berth.ops.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -36,6 +39,60 @@ final class NodeFiles {
             bytes += copyFlat(from.resolve(part), to.resolve(part));
         }
         return bytes;
+    }
+
+    /** Of both together. */
+    static long bytes(final Path directory) throws IOException {
+        long bytes = 0;
+        for (final String part : PARTS) {
+            try (Stream<Path> files = Files.list(directory.resolve(part))) {
+                bytes +=
+                        files.filter(NodeFiles::isState)
+                                .mapToLong(file -> file.toFile().length())
+                                .sum();
+            }
+        }
+        return bytes;
+    }
+
+    /** Whether {@link #putAside} would move or delete the files of a directory. */
+    static boolean isReplaced(final Path data, final Path directory) {
+        return directory.equals(data)
+                || directory.startsWith(data.resolve(REPLACED))
+                || PARTS.stream().anyMatch(part -> directory.startsWith(data.resolve(part)));
+    }
+
+    /**
+     * Gives a node's files to the owner of its directory: root restores what a service will use.
+     */
+    static void giveToOwner(final Path data) throws IOException {
+        final PosixFileAttributes wanted = Files.readAttributes(data, PosixFileAttributes.class);
+        for (final Path directory :
+                Stream.concat(Stream.of(data), PARTS.stream().map(data::resolve)).toList()) {
+            if (!directory.equals(data)
+                    && !Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+                continue;
+            }
+            try (Stream<Path> files = Files.list(directory)) {
+                for (final Path file : files.filter(NodeFiles::isOwnKind).toList()) {
+                    final PosixFileAttributeView view =
+                            Files.getFileAttributeView(
+                                    file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+                    if (!view.getOwner().equals(wanted.owner())) {
+                        view.setGroup(wanted.group());
+                        view.setOwner(wanted.owner());
+                    }
+                }
+            }
+        }
+    }
+
+    /** Settings, keys or lost+found may lie beside what a node writes. */
+    private static boolean isOwnKind(final Path file) {
+        return file.getFileName()
+                .toString()
+                .matches(
+                        "cluster|archive|replaced|restored-epoch|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
     }
 
     /** Puts the former ones aside, so that a mistake can be undone once. */

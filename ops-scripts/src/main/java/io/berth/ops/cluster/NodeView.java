@@ -49,10 +49,7 @@ public record NodeView(
 
     private static final String[] ROLES = {"FOLLOWER", "CANDIDATE", LEADER};
 
-    /** Reads the counters of a node. */
-    static NodeView read(final int node, final LocalProcess process) {
-        final boolean running = process.isRunning();
-        final CounterFile counters = CounterFile.of(process);
+    static NodeView of(final int node, final boolean running, final CounterFile counters) {
         return new NodeView(
                 node,
                 running,
@@ -75,6 +72,11 @@ public record NodeView(
     /** Whether this node leads, with its election over. */
     public boolean isLeader() {
         return LEADER.equals(role);
+    }
+
+    /** Whether it runs with log and archive of its own. */
+    boolean hasData() {
+        return running && commitPosition >= 0;
     }
 
     /** Whether this node leads or follows. */

@@ -1,6 +1,5 @@
 package io.berth.ops.cluster;
 
-import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
@@ -15,13 +14,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Restarts every node of a running local cluster, one after the other, followers first and the
- * leader last, without a failed invocation: each is ended with SIGTERM, started again, and has
- * caught up, with the same state as all others, before the next one is touched. Nothing is touched
- * while a member is missing.
+ * Restarts every node of a running cell, one after the other, followers first and the leader last,
+ * without a failed invocation: each is ended, started again, and has caught up, with the same state
+ * as all others, before the next one is touched. Nothing is touched while a member is missing.
  */
 public final class RollingRestart {
-    private final LocalCluster cluster;
+    private final ClusterNodes cluster;
     private final Limits limits;
     private final Consumer<String> progress;
 
@@ -38,7 +36,7 @@ public final class RollingRestart {
      * @param progress hears each step as a line.
      */
     public RollingRestart(
-            final LocalCluster cluster, final Limits limits, final Consumer<String> progress) {
+            final ClusterNodes cluster, final Limits limits, final Consumer<String> progress) {
         this.cluster = cluster;
         this.limits = limits;
         this.progress = progress;
@@ -52,14 +50,14 @@ public final class RollingRestart {
         final long startNs = System.nanoTime();
         refuseWhenIncomplete();
         final List<Map<String, Object>> restarted = new ArrayList<>();
-        final boolean[] done = new boolean[cluster.nodes().size()];
-        for (int i = 0; i < done.length; i++) {
-            if (i > 0) {
+        final List<Integer> left = new ArrayList<>(cluster.ids());
+        while (!left.isEmpty()) {
+            if (!restarted.isEmpty()) {
                 failWhenIncomplete();
             }
-            final int node = next(done);
+            final Integer node = next(left);
             restarted.add(restart(node));
-            done[node] = true;
+            left.remove(node);
         }
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("nodes", restarted);
@@ -68,46 +66,32 @@ public final class RollingRestart {
     }
 
     /** The leader only when it is the last one: leadership may have moved meanwhile. */
-    private int next(final boolean[] done) {
+    private int next(final List<Integer> left) {
         final int leader = cluster.awaitLeader(limits.catchUp());
-        int last = -1;
-        for (int node = 0; node < done.length; node++) {
-            if (!done[node] && node != leader) {
-                return node;
-            }
-            if (!done[node]) {
-                last = node;
-            }
-        }
-        return last;
+        return left.stream().filter(node -> node != leader).findFirst().orElse(leader);
     }
 
     private Map<String, Object> restart(final int node) {
-        final LocalProcess process = cluster.node(node);
+        final String name = "node-" + node;
         final String role = cluster.view(node).role();
-        progress.accept("restarting " + process.name() + " (" + role + ")");
+        progress.accept("restarting " + name + " (" + role + ")");
         final long stopNs = System.nanoTime();
-        if (!process.stop(limits.stop())) {
-            progress.accept(
-                    "%s had not ended after %s ms and was killed"
-                            .formatted(process.name(), limits.stop().toMillis()));
-        }
+        cluster.restart(node, limits.stop(), progress);
         final long stopMs = millisSince(stopNs);
         final long committed = cluster.committed();
         final long startNs = System.nanoTime();
-        cluster.start(process);
         await(
                 limits.catchUp(),
-                process.name() + " to catch up",
+                name + " to catch up",
                 () -> {
-                    cluster.failIfEnded(List.of(process));
+                    cluster.failIfEnded(node);
                     return cluster.isCaughtUp(node, committed);
                 });
         final long catchUpMs = millisSince(startNs);
-        compareDigests(process);
+        compareDigests(name);
         progress.accept(
                 "%s ended after %s ms, has caught up after %s ms, and has the state of all others"
-                        .formatted(process.name(), stopMs, catchUpMs));
+                        .formatted(name, stopMs, catchUpMs));
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("node", node);
         map.put("role", role);
@@ -116,7 +100,7 @@ public final class RollingRestart {
         return map;
     }
 
-    private void compareDigests(final LocalProcess process) {
+    private void compareDigests(final String name) {
         final boolean equal;
         try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
             equal = Digests.markAndCompare(cell, cluster, limits.digests());
@@ -125,7 +109,7 @@ public final class RollingRestart {
             throw new CheckFailed(
                     ("stopped after %s: the nodes have not published equal digests within %s "
                                     + "ms; 'berth cluster status' shows them")
-                            .formatted(process.name(), limits.digests().toMillis()));
+                            .formatted(name, limits.digests().toMillis()));
         }
     }
 
@@ -134,7 +118,7 @@ public final class RollingRestart {
         if (!missing.isEmpty()) {
             throw new UserError("not restarting anything: " + missing);
         }
-        if (cluster.nodes().size() == 1) {
+        if (cluster.ids().size() == 1) {
             throw new UserError(
                     "not restarting anything: one node cannot be restarted without an outage");
         }
@@ -142,7 +126,7 @@ public final class RollingRestart {
 
     private void failWhenIncomplete() {
         // A node that has just joined may take a moment until its counters say so.
-        Await.until(limits.catchUp(), () -> missing().isEmpty());
+        cluster.await(limits.catchUp(), () -> missing().isEmpty());
         final String missing = missing();
         if (!missing.isEmpty()) {
             throw new CheckFailed("stopped half-way: " + missing);
@@ -154,7 +138,7 @@ public final class RollingRestart {
         final OptionalInt leader = cluster.leader();
         for (final NodeView view : cluster.views()) {
             if (!view.running()) {
-                return "node " + view.node() + " does not run";
+                return cluster.whyDown(view.node());
             }
             if (!view.isSettled()) {
                 return "node " + view.node() + " neither leads nor follows (" + view.role() + ")";
@@ -164,7 +148,7 @@ public final class RollingRestart {
     }
 
     private void await(final Duration limit, final String what, final BooleanSupplier condition) {
-        if (!Await.until(limit, condition)) {
+        if (!cluster.await(limit, condition)) {
             throw new CheckFailed(
                     "stopped: waited %s ms for %s; nothing further is touched"
                             .formatted(limit.toMillis(), what));

@@ -3,6 +3,8 @@ package io.berth.ops.cluster;
 import io.berth.cluster.EntrySkip;
 import io.berth.cluster.FailedEntry;
 import io.berth.config.ConfigurationException;
+import io.berth.config.ProcessProperties;
+import io.berth.config.TextFile;
 import io.berth.node.FailedEntryFile;
 import io.berth.node.SkipProperty;
 import io.berth.ops.Await;
@@ -96,10 +98,7 @@ public final class SkipEntryTool {
                                 .formatted(node.name(), failed.get().position(), position));
             }
             if (agreed != null && agreed.digestBefore() != failed.get().digestBefore()) {
-                throw new CheckFailed(
-                        ("the nodes differ before position %s: an entry must not be left out of "
-                                        + "logs that make different states; rebuild the node that differs")
-                                .formatted(position));
+                throw differing(position);
             }
             agreed = failed.get();
             count++;
@@ -113,6 +112,13 @@ public final class SkipEntryTool {
         return agreed;
     }
 
+    static CheckFailed differing(final long position) {
+        return new CheckFailed(
+                ("the nodes differ before position %s: an entry must not be left out of "
+                                + "logs that make different states; rebuild the node that differs")
+                        .formatted(position));
+    }
+
     private static FailedEntryFile failedEntry(final LocalProcess node) {
         return new FailedEntryFile(node.directory().resolve("data"));
     }
@@ -122,20 +128,20 @@ public final class SkipEntryTool {
      * already.
      */
     public static void addProperty(final LocalProcess node, final EntrySkip skip) {
-        final Path file = node.directory().resolve(PROPERTIES);
-        final String start = SkipProperty.KEY + "=";
+        addProperty(node.directory().resolve(PROPERTIES), skip);
+    }
+
+    static void addProperty(final Path file, final EntrySkip skip) {
         try {
-            final List<String> lines = new ArrayList<>(Files.readAllLines(file));
-            final List<EntrySkip> skips = new ArrayList<>();
-            for (final String line : lines) {
-                if (line.startsWith(start)) {
-                    skips.addAll(SkipProperty.parse(line.substring(start.length())));
-                }
-            }
+            final List<EntrySkip> skips =
+                    new ArrayList<>(
+                            SkipProperty.parse(
+                                    ProcessProperties.load(file).text(SkipProperty.KEY)));
             skips.removeIf(other -> other.position() == skip.position());
             skips.add(skip);
-            lines.removeIf(line -> line.startsWith(start));
-            lines.add(start + SkipProperty.format(skips));
+            final List<String> lines = new ArrayList<>(TextFile.lines(file, Integer.MAX_VALUE));
+            lines.removeIf(line -> line.strip().split("[=:\\s]", 2)[0].equals(SkipProperty.KEY));
+            lines.add(SkipProperty.KEY + "=" + SkipProperty.format(skips));
             Files.write(file, lines);
         } catch (final IOException ex) {
             throw new UserError("cannot change " + file + ": " + Errors.reason(ex), ex);

@@ -1,12 +1,8 @@
 package io.berth.ops.cluster;
 
-import io.aeron.exceptions.AeronException;
-import io.berth.node.DiskSpace;
-import io.berth.node.NodeLog;
+import io.berth.node.NodeControl;
 import io.berth.ops.CheckFailed;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,13 +10,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Whether the disks of a local cluster have room for another snapshot. Every node writes one, and a
- * node that runs out of space while it does ends.
+ * Whether the disks of a cell have room for another snapshot. Every node writes one, and a node
+ * that runs out of space while it does ends.
  */
 final class SnapshotSpace {
-    private final LocalCluster cluster;
+    private final ClusterNodes cluster;
 
-    SnapshotSpace(final LocalCluster cluster) {
+    SnapshotSpace(final ClusterNodes cluster) {
         this.cluster = cluster;
     }
 
@@ -28,22 +24,23 @@ final class SnapshotSpace {
      * @throws CheckFailed with the figures, where a disk has too little.
      */
     void check() {
-        final Map<Object, List<Integer>> nodesByDisk = new LinkedHashMap<>();
-        for (int node = 0; node < cluster.nodes().size(); node++) {
-            if (cluster.node(node).isRunning()) {
-                nodesByDisk.computeIfAbsent(disk(node), disk -> new ArrayList<>()).add(node);
+        final Map<Integer, NodeControl.Disk> disks = new LinkedHashMap<>();
+        final Map<String, List<Integer>> nodesByDisk = new LinkedHashMap<>();
+        for (final NodeView view : cluster.views()) {
+            if (view.hasData()) {
+                final NodeControl.Disk disk = disk(view.node());
+                disks.put(view.node(), disk);
+                nodesByDisk.computeIfAbsent(disk.id(), id -> new ArrayList<>()).add(view.node());
             }
         }
-        nodesByDisk.values().forEach(this::check);
-    }
-
-    private void check(final List<Integer> nodes) {
-        final Path directory = cluster.clusterDirectory(nodes.get(0));
-        check(
-                nodes,
-                directory,
-                DiskSpace.free(directory),
-                nodes.stream().mapToLong(this::wanted).sum());
+        for (final List<Integer> nodes : nodesByDisk.values()) {
+            final NodeControl.Disk disk = disks.get(nodes.get(0));
+            check(
+                    nodes,
+                    disk.directory(),
+                    disk.freeBytes(),
+                    nodes.stream().mapToLong(node -> disks.get(node).wantedBytes()).sum());
+        }
     }
 
     /**
@@ -52,7 +49,7 @@ final class SnapshotSpace {
      * @param wanted bytes for the snapshots of all of them.
      */
     static void check(
-            final List<Integer> nodes, final Path directory, final long free, final long wanted) {
+            final List<Integer> nodes, final String directory, final long free, final long wanted) {
         if (free < wanted) {
             throw new CheckFailed(
                     ("no snapshot taken: the disk of %s has %s MiB free, a snapshot wants %s "
@@ -63,27 +60,17 @@ final class SnapshotSpace {
                                             .collect(Collectors.joining(", ")),
                                     free >> 20,
                                     wanted >> 20,
-                                    directory.getParent()));
+                                    directory));
         }
     }
 
-    private long wanted(final int node) {
-        try (NodeLog log =
-                NodeLog.open(cluster.clusterDirectory(node), cluster.node(node).aeronDirectory())) {
-            return DiskSpace.forSnapshot(log.snapshotBytes());
-        } catch (final AeronException ex) {
+    private NodeControl.Disk disk(final int node) {
+        try {
+            return cluster.control(node).disk();
+        } catch (final IOException ex) {
             throw new CheckFailed(
                     "node " + node + " does not say what its snapshots take: " + ex.getMessage(),
                     ex);
-        }
-    }
-
-    private Object disk(final int node) {
-        final Path directory = cluster.clusterDirectory(node);
-        try {
-            return Files.getAttribute(directory, "unix:dev");
-        } catch (final IOException | UnsupportedOperationException ex) {
-            return directory;
         }
     }
 }

@@ -1,24 +1,20 @@
 package io.berth.ops.cluster;
 
 import io.aeron.AeronCounters;
-import io.aeron.cluster.ClusterTool;
-import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Has a local cluster take a snapshot: asks its leader through the leader's own control files. */
+/** Has a cell take a snapshot, by asking its leader. */
 public final class SnapshotTool {
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(10);
 
-    private final LocalCluster cluster;
+    private final ClusterNodes cluster;
 
-    public SnapshotTool(final LocalCluster cluster) {
+    public SnapshotTool(final ClusterNodes cluster) {
         this.cluster = cluster;
     }
 
@@ -29,14 +25,17 @@ public final class SnapshotTool {
      * @throws CheckFailed when a node has too little space on its disk; none is asked then.
      */
     public Map<String, Object> take(final Duration limit, final Consumer<String> lines) {
-        cluster.failIfNoneRuns();
+
         new SnapshotSpace(cluster).check();
         final Asked asked = ask();
         final int leader = asked.leader;
         if (!asked.accepted) {
-            throw new CheckFailed("node " + leader + " refuses to take a snapshot: " + asked.said);
+            throw new CheckFailed(
+                    "node "
+                            + leader
+                            + " refuses to take a snapshot: it is busy with another, or leads no more");
         }
-        if (!Await.until(limit, () -> snapshotsOf(leader) > asked.before)) {
+        if (!cluster.await(limit, () -> snapshotsOf(leader) > asked.before)) {
             throw new CheckFailed(
                     ("node %s was asked for a snapshot and has not finished it within %s ms; "
                                     + "its log says why, where it failed")
@@ -54,17 +53,16 @@ public final class SnapshotTool {
     }
 
     /**
-     * @param askedNs when it was asked, which waits for most of it.
+     * @param askedNs when it was asked.
      * @param before snapshots that the node had counted.
      * @param accepted whether it will take one.
-     * @param said its last word.
      */
-    private record Asked(int leader, long askedNs, long before, boolean accepted, String said) {}
+    private record Asked(int leader, long askedNs, long before, boolean accepted) {}
 
     /** Asks again while leaders change: one that has just been deposed takes none. */
     private Asked ask() {
         final Asked[] last = new Asked[1];
-        Await.until(
+        cluster.await(
                 LEADER_LIMIT,
                 () -> {
                     last[0] = ask(cluster.awaitLeader(LEADER_LIMIT));
@@ -76,23 +74,20 @@ public final class SnapshotTool {
     private Asked ask(final int leader) {
         final long askedNs = System.nanoTime();
         final long before = snapshotsOf(leader);
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final boolean accepted =
-                ClusterTool.snapshot(
-                        cluster.clusterDirectory(leader).toFile(),
-                        new PrintStream(said, true, StandardCharsets.UTF_8));
-        return new Asked(
-                leader,
-                askedNs,
-                before,
-                accepted,
-                said.toString(StandardCharsets.UTF_8)
-                        .lines()
-                        .reduce((first, second) -> second)
-                        .orElse("no word"));
+        try {
+            return new Asked(
+                    leader,
+                    askedNs,
+                    before,
+                    before >= 0 && cluster.control(leader).requestSnapshot());
+        } catch (final IOException ex) {
+            throw new CheckFailed("node " + leader + " takes no snapshot: " + ex.getMessage(), ex);
+        }
     }
 
     private long snapshotsOf(final int node) {
-        return cluster.node(node).counter(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID);
+        return cluster.counters(node)
+                .ofType(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID)
+                .orElse(-1);
     }
 }

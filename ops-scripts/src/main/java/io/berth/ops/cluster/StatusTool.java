@@ -7,22 +7,21 @@ import io.berth.ops.cell.Reports;
 import io.berth.ops.output.TextTable;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 
-/**
- * Says how a local cluster is: every node by its counters, and the state by what the leader
- * answers.
- */
+/** Says how a cell is: every node by its counters, and the state by what the leader answers. */
 public final class StatusTool {
     private static final Duration DIGEST_LIMIT = Duration.ofSeconds(5);
 
-    private final LocalCluster cluster;
+    private final ClusterNodes cluster;
 
-    public StatusTool(final LocalCluster cluster) {
+    public StatusTool(final ClusterNodes cluster) {
         this.cluster = cluster;
     }
 
@@ -51,11 +50,15 @@ public final class StatusTool {
         }
         final OptionalInt leader = cluster.leader();
         final List<NodeView> views = cluster.views();
-        final boolean allRun = cluster.processes().allMatch(LocalProcess::isRunning);
+        final LocalCluster local = cluster instanceof LocalCluster here ? here : null;
+        final boolean allRun =
+                local == null
+                        ? views.stream().allMatch(NodeView::running)
+                        : local.processes().allMatch(LocalProcess::isRunning);
         final String advice = epochs == null ? null : EpochTool.advice(epochs);
         report.put("ok", hasLeader && allRun && digestsEqual && advice == null);
         report.put("advice", advice);
-        report.put("directory", cluster.directory().toString());
+        report.put("directory", local == null ? null : local.directory().toString());
         report.put("ingress", cluster.ingress());
         report.put("leader", leader.isPresent() ? leader.getAsInt() : null);
         report.put("term", views.stream().mapToLong(NodeView::term).max().orElse(-1));
@@ -64,7 +67,9 @@ public final class StatusTool {
         final FeatureLevels levels = new FeatureLevels(views);
         report.put("featureLevel", levels.inForce());
         report.put("featureLevels", levels.describe());
-        report.put("nodes", views.stream().map(StatusTool::node).toList());
+        report.put("nodes", views.stream().map(this::node).toList());
+        report.put("keysRequired", keysRequired(leader));
+        report.put("backups", BackupStatus.of(cluster).describe(Instant.now()));
         if (status != null) {
             report.put("state", Reports.of(status));
             report.put("cellEpoch", epochs);
@@ -73,11 +78,20 @@ public final class StatusTool {
         return report;
     }
 
-    private static Map<String, Object> node(final NodeView view) {
+    /** As the leader knows it; null without one. */
+    private Boolean keysRequired(final OptionalInt leader) {
+        return leader.isEmpty()
+                ? null
+                : cluster.counters(leader.getAsInt()).labelled("berth-keys-required").orElse(0)
+                        == 1;
+    }
+
+    private Map<String, Object> node(final NodeView view) {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("node", view.node());
         map.put("running", view.running());
         map.put("role", view.role());
+        map.put("whyDown", view.running() ? null : cluster.whyDown(view.node()));
         map.put("term", view.term());
         map.put("commitPositionBytes", view.commitPosition());
         map.put("digestPositionBytes", view.digestPosition());
@@ -113,11 +127,22 @@ public final class StatusTool {
                 .column("ROLLING", node -> node.get("rollingDigest"))
                 .column("STRUCTURAL", node -> node.get("structuralDigest"))
                 .print(out);
+        nodes.stream()
+                .map(node -> node.get("whyDown"))
+                .filter(Objects::nonNull)
+                .forEach(out::println);
         printDisks(nodes, out);
         if (leader != null) {
             out.println(report.get("digests"));
         }
         out.println(report.get("featureLevels"));
+        if (report.get("keysRequired") instanceof Boolean required) {
+            out.println(
+                    required
+                            ? "keys: required"
+                            : "keys: not required, whoever reaches the cell may do everything ('berth keys require')");
+        }
+        out.println(report.get("backups"));
         if (report.get("state") instanceof Map<?, ?> state) {
             printState((Map<String, Object>) state, out);
             printEpoch((Map<String, Object>) report.get("cellEpoch"), out);

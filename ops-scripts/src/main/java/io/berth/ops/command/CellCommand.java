@@ -12,6 +12,9 @@ abstract class CellCommand extends ReportingCommand {
     @Override
     protected final void execute() {
         check();
+        if (this instanceof ChangesCell) {
+            nameCell(connection.name());
+        }
         try (AdminSession cell = connection.connect()) {
             writeJson(ask(cell));
         }

@@ -4,12 +4,14 @@ import io.berth.ops.CheckFailed;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.ClusterBackup;
+import io.berth.ops.cluster.ClusterNodes;
 import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.cluster.ClusterStarter;
 import io.berth.ops.cluster.EpochTool;
 import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.cluster.LogPurge;
+import io.berth.ops.cluster.NodeHost;
 import io.berth.ops.cluster.RollingRestart;
 import io.berth.ops.cluster.SkipEntryTool;
 import io.berth.ops.cluster.SnapshotTool;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "cluster",
         description =
-                "Runs a local cluster of real processes: nodes and workers in JVMs of their own, on loopback.",
+                "Runs a local cluster of real processes, and looks after the nodes of any cell.",
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({
     ClusterStartCommand.class,
@@ -49,10 +51,9 @@ public final class ClusterCommand {
                 "Exits with 1 unless a node leads, every process runs, the digests are equal on all nodes and nothing speaks "
                         + "for a higher cell epoch; then it says to run 'berth cluster raise-epoch'."
             })
-    static final class StatusCommand extends LocalCommand {
+    static final class StatusCommand extends NodesCommand {
         @Override
-        Map<String, ?> handle(final LocalCluster cluster) {
-            cluster.failIfNoneRuns();
+        Map<String, ?> handle(final ClusterNodes cluster) {
             final Map<String, Object> report = new StatusTool(cluster).look();
             StatusTool.print(report, out);
             if (!(boolean) report.get("ok")) {
@@ -67,12 +68,12 @@ public final class ClusterCommand {
     @Command(
             name = "snapshot",
             description = {
-                "Makes every node of the local cluster write a snapshot of the state, so that a restart is quick.",
+                "Makes every node write a snapshot of the state, so that a restart is quick.",
                 "The cell takes snapshots and deletes old log by itself, as 'berth policy set' says. --purge deletes at once all "
                         + "that a restart does not need: on every node the log before the older of the two newest snapshots, and older "
                         + "snapshots; nothing unless every node runs and has two snapshots."
             })
-    static final class SnapshotCommand extends LocalCommand {
+    static final class SnapshotCommand extends NodesCommand implements ChangesCell {
         @Option(
                 names = "--timeout",
                 paramLabel = "DURATION",
@@ -87,7 +88,7 @@ public final class ClusterCommand {
         private boolean purge;
 
         @Override
-        Map<String, ?> handle(final LocalCluster cluster) {
+        Map<String, ?> handle(final ClusterNodes cluster) {
             final LogPurge log = new LogPurge(cluster);
             // First, as a snapshot needs room.
             final LogPurge.Purged before = purge ? log.purge(Duration.ZERO) : null;
@@ -109,17 +110,17 @@ public final class ClusterCommand {
     @Command(
             name = "rolling-restart",
             description = {
-                "Restarts every node of the local cluster under load, one after the other: followers first, the leader last.",
-                "Each is ended with SIGTERM, started again, and has caught up, with the same digests as all others, before "
+                "Restarts every node under load, one after the other: followers first, the leader last.",
+                "Each is ended, started again, and has caught up, with the same digests as all others, before "
                         + "the next one. Refuses to begin while a member is missing, and stops when one does not come back in time."
             })
-    static final class RollingRestartCommand extends LocalCommand {
+    static final class RollingRestartCommand extends NodesCommand implements ChangesCell {
         @Option(
                 names = "--stop-timeout",
                 paramLabel = "DURATION",
                 defaultValue = "20s",
                 description =
-                        "A node that has not ended so long after SIGTERM is killed (default: ${DEFAULT-VALUE}).")
+                        "A node that has not ended after so long is killed; by address, the command stops (default: ${DEFAULT-VALUE}).")
         private Duration stop;
 
         @Option(
@@ -139,8 +140,7 @@ public final class ClusterCommand {
         private Duration digests;
 
         @Override
-        Map<String, ?> handle(final LocalCluster cluster) {
-            cluster.failIfNoneRuns();
+        Map<String, ?> handle(final ClusterNodes cluster) {
             final Map<String, Object> report =
                     new RollingRestart(
                                     cluster,
@@ -148,7 +148,7 @@ public final class ClusterCommand {
                                     out::println)
                             .run();
             out.printf(
-                    "restarted %d nodes in %s ms%n", cluster.nodes().size(), report.get("totalMs"));
+                    "restarted %d nodes in %s ms%n", cluster.ids().size(), report.get("totalMs"));
             return report;
         }
     }
@@ -156,15 +156,25 @@ public final class ClusterCommand {
     /** {@code berth cluster skip-entry}. */
     @Command(
             name = "skip-entry",
-            description =
-                    "Starts a stopped local cluster without one entry of its log, at which all its nodes have stopped, and compares their states before and after it.")
-    static final class SkipEntryCommand extends LocalCommand {
+            description = {
+                "Leaves out one entry of the log, at which all nodes have stopped.",
+                "A local cluster is started, and its states are compared before and after the entry.",
+                "On hosts of your own: with --config on each of them; it names the next step."
+            })
+    static final class SkipEntryCommand extends RecoveryCommand {
         @Option(
                 names = "--position",
                 paramLabel = "P",
                 required = true,
                 description = "Log position of the entry, as the nodes named it.")
         private long position;
+
+        @Option(
+                names = "--seen",
+                paramLabel = "TEXT",
+                description =
+                        "With --config: which nodes have stopped there, as the host before has named it.")
+        private String seen;
 
         @Option(
                 names = "--timeout",
@@ -179,8 +189,14 @@ public final class ClusterCommand {
         }
 
         @Override
-        Map<String, ?> handle(final LocalCluster cluster) {
-            return new SkipEntryTool(cluster).skip(position, timeout, out::println);
+        Map<String, ?> onHost(final NodeHost host) {
+            return host.skip(position, seen);
+        }
+
+        @Override
+        Map<String, ?> onCell() {
+            Checks.check(seen == null, "--seen goes with --config");
+            return new SkipEntryTool(localCluster()).skip(position, timeout, out::println);
         }
     }
 
@@ -191,12 +207,21 @@ public final class ClusterCommand {
                 "Ends the local cluster: workers first, gracefully where possible. Its data stays, for the next start.",
                 "Ends only processes that it started itself: a pid that now belongs to another process is left alone."
             })
-    static final class StopCommand extends LocalCommand {
+    static final class StopCommand extends ReportingCommand {
+        @Option(
+                names = "--dir",
+                paramLabel = "DIR",
+                defaultValue = ".berth",
+                description = "Directory of the cluster (default: ${DEFAULT-VALUE}).")
+        private Path directory;
+
         @Option(names = "--delete", description = "Also remove its data, logs and settings.")
         private boolean delete;
 
         @Override
-        Map<String, ?> handle(final LocalCluster cluster) {
+        protected void execute() {
+            final LocalCluster cluster = LocalCluster.open(directory);
+            nameCell(cluster.directory().toString());
             final long running = cluster.processes().filter(LocalProcess::isRunning).count();
             cluster.stop();
             out.println(
@@ -211,7 +236,7 @@ public final class ClusterCommand {
             report.put("directory", cluster.directory().toString());
             report.put("stoppedProcesses", running);
             report.put("deleted", delete);
-            return report;
+            writeJson(report);
         }
     }
 
@@ -219,11 +244,11 @@ public final class ClusterCommand {
     @Command(
             name = "backup",
             description = {
-                "Copies the state of the local cluster: log and archive of a node that does not run.",
-                "Of a running cluster that is a follower, after a snapshot; it is stopped for the copy and started again.",
-                "Keys and settings files are not in it."
+                "Copies the state of a cell into a directory of this machine.",
+                "Of a running cell that is a new snapshot; no node is stopped. Of stopped nodes it is log and archive.",
+                "Key and settings files are not in it."
             })
-    static final class BackupCommand extends LocalCommand {
+    static final class BackupCommand extends RecoveryCommand {
         @Option(
                 names = "--to",
                 paramLabel = "DIR",
@@ -232,7 +257,15 @@ public final class ClusterCommand {
         private Path target;
 
         @Override
-        Map<String, ?> handle(final LocalCluster cluster) {
+        Map<String, ?> onHost(final NodeHost host) {
+            return host.backup(target);
+        }
+
+        @Override
+        Map<String, ?> onCell() {
+            nameCell(connection.name());
+            final ClusterNodes cluster =
+                    connection.isLocal() ? connection.localCluster() : connection.nodes();
             return new ClusterBackup(cluster, out::println).take(target);
         }
     }
@@ -241,12 +274,13 @@ public final class ClusterCommand {
     @Command(
             name = "restore",
             description = {
-                "Puts a backup in the place of the state of a stopped local cluster.",
-                "Starts the nodes and raises the cell epoch: ids and tokens issued since the backup are refused by all. Then "
+                "Puts a backup in the place of the state of stopped nodes.",
+                "On hosts of your own: with --config on each of them; it names the next step.",
+                "Of a local cluster it starts the nodes and raises the cell epoch: ids and tokens issued since the backup are refused by all. Then "
                         + "starts the workers, and returns when calls run.",
                 "The former state is kept beside the new one, in data/replaced of each node."
             })
-    static final class RestoreCommand extends LocalCommand {
+    static final class RestoreCommand extends RecoveryCommand {
         @Option(
                 names = "--from",
                 paramLabel = "DIR",
@@ -265,7 +299,16 @@ public final class ClusterCommand {
         private boolean noStart;
 
         @Override
-        Map<String, ?> handle(final LocalCluster cluster) {
+        Map<String, ?> onHost(final NodeHost host) {
+            Checks.check(
+                    settle.time == null,
+                    "with --config, give --settle to 'berth cluster raise-epoch', the last step");
+            return host.restore(source);
+        }
+
+        @Override
+        Map<String, ?> onCell() {
+            final LocalCluster cluster = localCluster();
             final ClusterRestore restore = new ClusterRestore(cluster, out::println);
             final int epoch = restore.replace(source);
             if (noStart) {
@@ -287,7 +330,7 @@ public final class ClusterCommand {
                 "For a state that went back, by a restore or a loss of power. What is open ends NOT_RUN or UNKNOWN, "
                         + "and every warm sandbox is lost."
             })
-    static final class RaiseEpochCommand extends CellCommand {
+    static final class RaiseEpochCommand extends CellCommand implements ChangesCell {
         @Option(
                 names = "--epoch",
                 paramLabel = "N",

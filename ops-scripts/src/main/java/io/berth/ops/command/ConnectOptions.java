@@ -1,18 +1,23 @@
 package io.berth.ops.command;
 
-import io.berth.client.transport.IngressEndpoints;
+import io.berth.client.transport.KeyFinder;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cluster.ClusterNodes;
 import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.cluster.RemoteCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Which cluster a command talks to: what its options say, or BERTH_INGRESS, or the local one. */
+/**
+ * Which cell a command talks to. The first counts: {@code --ingress}, {@code --dir}, {@code
+ * --cell}, BERTH_INGRESS, {@code ./.berth}, the {@link CellsFile}.
+ */
 public final class ConnectOptions {
     static final String VARIABLE = "BERTH_INGRESS";
-    private static final Path HERE = Path.of(".berth");
 
     @Option(
             names = "--dir",
@@ -30,6 +35,19 @@ public final class ConnectOptions {
     private String ingress;
 
     @Option(
+            names = "--cell",
+            paramLabel = "NAME",
+            description = "A cell that is named in ~/.config/berth/cells.")
+    private String cell;
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description =
+                    "Your private key (default: the variable BERTH_KEY, that of a local cluster, ~/.config/berth/key).")
+    private Path key;
+
+    @Option(
             names = "--connect-timeout",
             paramLabel = "DURATION",
             defaultValue = "10s",
@@ -37,38 +55,97 @@ public final class ConnectOptions {
     private Duration timeout;
 
     private final Map<String, String> environment;
+    private final Path here;
+
+    /** Found once, so that the cell that was named is the one that is changed. */
+    private CellAddress address;
+
+    private boolean isTypedOnly;
 
     ConnectOptions() {
-        this(System.getenv());
+        this(System.getenv(), Path.of(".berth"));
     }
 
-    ConnectOptions(final Map<String, String> environment) {
+    ConnectOptions(final Map<String, String> environment, final Path here) {
         this.environment = environment;
+        this.here = here;
+    }
+
+    /** Takes neither variable nor file from now on: load must not hit a cell by oversight. */
+    public void typedOnly() {
+        Checks.check(
+                cell == null, "--cell is not taken by a command that makes load: give --ingress");
+        isTypedOnly = true;
+    }
+
+    /** Whether the command line says which cell. */
+    boolean isGiven() {
+        return ingress != null || directory != null || cell != null;
     }
 
     /** Endpoints as clients take them. */
     public String ingress() {
-        if (isLocal()) {
-            final LocalCluster cluster = localCluster();
-            cluster.failIfNoneRuns();
-            return cluster.ingress();
-        }
-        try {
-            return IngressEndpoints.parse(ingress == null ? variable() : ingress);
-        } catch (final IllegalArgumentException ex) {
-            throw new UserError(
-                    (ingress == null ? VARIABLE : "--ingress") + ": " + ex.getMessage(), ex);
-        }
+        return isLocal() ? nodes().ingress() : address.ingress();
     }
 
     /** Whether it is a local cluster, whose processes can be seen. */
     public boolean isLocal() {
-        return ingress == null && (directory != null || variable().isEmpty());
+        // Every way to a cell leads through here.
+        KeyFinder.prefer(key);
+        if (address == null) {
+            address = find().orElse(null);
+        }
+        return address == null;
     }
 
-    /** The running local cluster whose processes can be seen; null: the cluster is elsewhere. */
+    private Optional<CellAddress> find() {
+        if (ingress != null) {
+            return Optional.of(CellAddress.of(ingress, "--ingress"));
+        }
+        if (directory != null || isTypedOnly) {
+            return Optional.empty();
+        }
+        if (cell != null) {
+            return Optional.of(new CellsFile(environment).named(cell.strip()));
+        }
+        if (!variable().isEmpty()) {
+            return Optional.of(CellAddress.of(variable(), VARIABLE));
+        }
+        return LocalCluster.isIn(here) ? Optional.empty() : new CellsFile(environment).usual();
+    }
+
+    /** The local cluster, running or not; null: the cell is elsewhere. */
     public LocalCluster localCluster() {
-        return isLocal() ? LocalCluster.open(directory == null ? HERE : directory) : null;
+        if (!isLocal()) {
+            return null;
+        }
+        if (directory == null && !LocalCluster.isIn(here)) {
+            throw new UserError(
+                    "no local cluster in %s (no cluster.properties there); another cell is named by --ingress%s"
+                            .formatted(
+                                    here.toAbsolutePath(),
+                                    isTypedOnly
+                                            ? " alone, for a command that makes load"
+                                            : ", BERTH_INGRESS or ~/.config/berth/cells"));
+        }
+        return LocalCluster.open(directory == null ? here : directory);
+    }
+
+    /** The nodes of the cell, of which at least one runs. */
+    public ClusterNodes nodes() {
+        if (!isLocal()) {
+            return RemoteCluster.connect(address.ingress(), timeout);
+        }
+        final LocalCluster cluster = localCluster();
+        cluster.failIfNoneRuns();
+        return cluster;
+    }
+
+    /** Which cell it is, and who says so. */
+    public String name() {
+        return isLocal()
+                ? localCluster().directory().toString()
+                : address.ingress() + " (" + address.origin() + ")";
     }
 
     /** A connection to the cell. */

@@ -44,7 +44,7 @@ public final class FunctionsCommand {
                 "A handler function runs a Java class from a jar that every worker can read; a synthetic one holds a sandbox "
                         + "for as long as the payload says."
             })
-    static final class CreateCommand extends CellCommand {
+    static final class CreateCommand extends CellCommand implements ChangesCell {
         @Mixin private FunctionOptions function;
 
         @Mixin private FunctionSettingsOptions settings;
@@ -77,7 +77,7 @@ public final class FunctionsCommand {
                 "Other code, another kind, memory, time limit, start-up time or labels make a new version, whose sandboxes "
                         + "replace those of the one before."
             })
-    static final class SetCommand extends CellCommand {
+    static final class SetCommand extends CellCommand implements ChangesCell {
         @Mixin private FunctionOptions function;
 
         @Mixin private FunctionSettingsOptions settings;
@@ -198,6 +198,7 @@ public final class FunctionsCommand {
         public void run() {
             final String tenant = function.tenant();
             final String name = function.name();
+            nameCell(connection.name());
             try (AdminSession cell = connection.connect()) {
                 cell.deleteFunction(tenant, name);
             }

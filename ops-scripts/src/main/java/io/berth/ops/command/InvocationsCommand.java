@@ -188,7 +188,7 @@ public final class InvocationsCommand {
                 "Ends an open invocation.",
                 "One that waits is ended at once; one that is placed is ended by its worker's word, for which this command waits: its caller is told CANCELLED, or its result where that was sooner."
             })
-    static final class CancelCommand extends InvocationCommand {
+    static final class CancelCommand extends InvocationCommand implements ChangesCell {
         private static final Duration INTERVAL = Duration.ofMillis(50);
 
         @Option(

@@ -35,7 +35,7 @@ public final class PolicyCommand {
             name = "set",
             description =
                     "Changes the policy, on all nodes at the same entry of the log; what is not given stays as it is.")
-    static final class SetCommand extends CellCommand {
+    static final class SetCommand extends CellCommand implements ChangesCell {
         @Mixin private PolicyOptions policy;
 
         @Option(
@@ -64,9 +64,9 @@ public final class PolicyCommand {
             checkFeatureLevel();
         }
 
-        /** Of nodes that run elsewhere, nothing can be seen. */
+        /** A node that does not know the level would end. */
         private void checkFeatureLevel() {
-            if (featureLevel != null && connection.isLocal()) {
+            if (featureLevel != null) {
                 final String obstacle = levels().obstacle(featureLevel);
                 if (obstacle != null) {
                     throw new CheckFailed(
@@ -76,7 +76,7 @@ public final class PolicyCommand {
         }
 
         private FeatureLevels levels() {
-            return new FeatureLevels(connection.localCluster().views());
+            return new FeatureLevels(connection.nodes().views());
         }
 
         @Override
@@ -100,10 +100,7 @@ public final class PolicyCommand {
                         .forEach(out::println);
             }
             if (featureLevel != null) {
-                out.println(
-                        connection.isLocal()
-                                ? levels().describe()
-                                : "feature " + FeatureLevels.takesForce(featureLevel));
+                out.println(levels().describe());
             }
             return report;
         }

@@ -54,7 +54,7 @@ public final class TenantsCommand {
             name = "set",
             description =
                     "Creates a tenant or changes its limits; what is not given stays as it is.")
-    static final class SetCommand extends CellCommand {
+    static final class SetCommand extends CellCommand implements ChangesCell {
         @Parameters(index = "0", paramLabel = "TENANT", description = "Name of the tenant.")
         private String name;
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 })
 public final class WorkersCommand {
     /** A command about one worker. */
-    abstract static class WorkerCommand extends CellCommand {
+    abstract static class WorkerCommand extends CellCommand implements ChangesCell {
         @Parameters(index = "0", paramLabel = "WORKER", description = "Name of the worker.")
         String worker;
 

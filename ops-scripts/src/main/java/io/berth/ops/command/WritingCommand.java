@@ -11,6 +11,11 @@ public abstract class WritingCommand implements Runnable {
     /** The same, with errors and progress. */
     protected Output output;
 
+    /** Names the cell that is about to be changed; apart from the results, which programs read. */
+    protected final void nameCell(final String name) {
+        output.err().println("cell: " + name);
+    }
+
     /** Says where it writes, before it runs. */
     public final void writeTo(final Output target) {
         output = target;

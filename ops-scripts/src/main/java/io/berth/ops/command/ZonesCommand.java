@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 })
 public final class ZonesCommand {
     /** A command about one zone. */
-    abstract static class ZoneCommand extends CellCommand {
+    abstract static class ZoneCommand extends CellCommand implements ChangesCell {
         @Parameters(index = "0", paramLabel = "ZONE", description = "The zone, 0 to 63.")
         int zone;
 

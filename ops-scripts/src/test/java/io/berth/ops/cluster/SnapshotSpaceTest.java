@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SnapshotSpaceTest {
     private static final long MIB = 1 << 20;
-    private static final Path DIRECTORY = Path.of("cell", "node-0", "cluster");
+    private static final String DIRECTORY = Path.of("cell", "node-0").toString();
 
     @Test
     void shouldRefuseASnapshotThatTheDiskOfItsNodesCannotHold() {
@@ -23,7 +23,7 @@ class SnapshotSpaceTest {
         assertEquals(
                 "no snapshot taken: the disk of node 0, node 2 has 30 MiB free, a snapshot wants"
                         + " 31 MiB: make room in "
-                        + DIRECTORY.getParent()
+                        + DIRECTORY
                         + " or beside it",
                 refusal.getMessage());
     }

@@ -6,24 +6,32 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.ops.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 class ConnectOptionsTest {
+    @TempDir private Path home;
+
     @Command
-    private static final class Any {
+    private final class Any {
         @Mixin private final ConnectOptions connection;
 
         Any(final String variable) {
-            connection = new ConnectOptions(Map.of("BERTH_INGRESS", variable));
+            connection =
+                    new ConnectOptions(
+                            Map.of("BERTH_INGRESS", variable, "HOME", home.toString()), home);
         }
     }
 
-    private static ConnectOptions options(final String variable, final String... args) {
+    private ConnectOptions options(final String variable, final String... args) {
         final Any command = new Any(variable);
         new CommandLine(command)
                 .registerConverter(Duration.class, new DurationConverter())
@@ -44,6 +52,51 @@ class ConnectOptionsTest {
         assertEquals("0=c:3", options("a:1", "--ingress", "c:3").ingress());
         assertTrue(options("a:1", "--dir", "d").isLocal());
         assertTrue(options("").isLocal());
+    }
+
+    private Path cells(final String text) throws IOException {
+        return Files.writeString(
+                Files.createDirectories(home.resolve(".config/berth")).resolve("cells"), text);
+    }
+
+    private void assertRefused(final String words, final Runnable step) {
+        final String message = assertThrows(UserError.class, step::run).getMessage();
+        assertTrue(message.contains(words), message);
+    }
+
+    @Test
+    void shouldTakeTheFileLastUnlessACellIsNamed() throws IOException {
+        final Path file = cells("\uFEFFprod = \"p:1, q:2\" # ours\r\n\r\n");
+
+        assertEquals("0=p:1,1=q:2 ('prod' in " + file + ")", options("").name());
+        Files.createFile(home.resolve("cluster.properties"));
+        assertTrue(options("").isLocal());
+        assertEquals("0=a:1 (BERTH_INGRESS)", options("a:1").name());
+        assertEquals("0=p:1,1=q:2", options("a:1", "--cell", "prod").ingress());
+        assertEquals("0=c:3", options("a:1", "--dir", "d", "--ingress", "c:3").ingress());
+    }
+
+    @Test
+    void shouldNotGuessAmongCells() throws IOException {
+        cells("prod p:1\ntest: 0=t:1");
+        assertRefused("names prod, test: say which", options("")::ingress);
+        assertRefused("it names prod, test", options("", "--cell", "Prod")::ingress);
+        cells("prod=p:1\nprod=t:1");
+        assertRefused("line 2: prod is set again", options("")::ingress);
+        cells("p:1,q:2");
+        assertRefused("a line is NAME = ", options("")::ingress);
+        cells("prod=p:1\ntest=t:1\ndefault=test");
+        assertEquals("0=t:1", options("").ingress());
+    }
+
+    @Test
+    void shouldGiveLoadNeitherVariableNorFile() throws IOException {
+        cells("prod=p:1");
+        final ConnectOptions load = options("a:1");
+        load.typedOnly();
+
+        assertRefused("by --ingress alone", load::ingress);
+        assertRefused("give --ingress", options("", "--cell", "prod")::typedOnly);
     }
 
     @Test

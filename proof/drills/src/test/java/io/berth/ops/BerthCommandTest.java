@@ -318,6 +318,22 @@ class BerthCommandTest {
     }
 
     @Test
+    void shouldLeadLoadAndRecoveryAwayFromTheWrongCell() {
+        final String load =
+                "berth: --cell is not taken by a command that makes load: give --ingress";
+        assertLine(load, "soak", "--rate", "1", "--duration", "1", "--cell", "prod");
+        assertLine(load, "replay", directory.toString(), "--cell", "prod");
+        assertLine(
+                "berth: for the cell 0=a:1 (--ingress) this goes host by host: stop all nodes, then run it on a node's host with --config /etc/berth/node.properties",
+                "cluster",
+                "restore",
+                "--from",
+                "b",
+                "--ingress",
+                "a:1");
+    }
+
+    @Test
     void shouldSayEarlyThatAReportCannotBeWritten() throws IOException {
         final Path file = Files.createFile(directory.resolve("file"));
 

@@ -175,8 +175,10 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
         Checks.range("--day", day, 0, 14);
         Checks.check(longestRun.toMillis() >= 1, "--longest-run is at least 1ms");
         Checks.check(keepAlive.toMillis() >= 1, "--keep-alive is at least 1ms");
+        connection.typedOnly();
         final ReplayPlan plan = plan();
         final String ingress = connection.ingress();
+        nameCell(connection.name());
         ReplayReport.describe(plan, out);
         final TraceReplay replay =
                 new TraceReplay(

@@ -111,6 +111,7 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
         PlotFile.checkEnding(plot);
         JsonReport.checkWritable(plot);
         load.check();
+        connection.typedOnly();
         cluster.check(connection.isLocal());
         final SoakSettings settings =
                 SoakSettings.of(
@@ -145,6 +146,7 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
 
     private SoakResult onRunning(final SoakSettings settings) {
         final String ingress = connection.ingress();
+        nameCell(connection.name());
         final SoakTool tool = new SoakTool(settings, connection.localCluster(), output.progress());
         try (Cleanup cleanup = new Cleanup("berth-end-soak", tool::close)) {
             return tool.run(ingress, connection.timeout());

@@ -1,0 +1,229 @@
+package io.berth.ops.cluster;
+
+import io.berth.cluster.EntrySkip;
+import io.berth.cluster.FailedEntry;
+import io.berth.node.EpochFiles;
+import io.berth.node.FailedEntryFile;
+import io.berth.node.NodeConfiguration;
+import io.berth.node.NodeLocks;
+import io.berth.node.NodeStartException;
+import io.berth.node.SkipProperty;
+import io.berth.ops.UserError;
+import io.berth.ops.output.Errors;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Recovery on the host of one node, which is known by its settings file. Each step changes this
+ * host alone, and names the next.
+ */
+public final class NodeHost {
+    private static final Pattern SEEN =
+            Pattern.compile("(\\d{1,4}(?:,\\d{1,4}){0,6})@(\\d{1,18}):([0-9a-f]{16})");
+    private static final String START = "start all nodes (systemctl start berth-node)";
+
+    private final Path file;
+    private final NodeConfiguration node;
+    private final Consumer<String> lines;
+
+    private interface Work {
+        Map<String, Object> run() throws IOException;
+    }
+
+    public NodeHost(final Path file, final Consumer<String> lines) {
+        this.file = file.toAbsolutePath();
+        this.lines = lines;
+        try {
+            node = NodeConfiguration.load(file);
+        } catch (final NodeStartException ex) {
+            throw new UserError(ex.getMessage(), ex);
+        }
+    }
+
+    /** Which node of which cell it is. */
+    public String name() {
+        return "%s, node %d in %s".formatted(node.ingress(), node.nodeId(), node.nodeDir());
+    }
+
+    /** Copies log and archive of the stopped node. @return the report. */
+    public Map<String, Object> backup(final Path to) {
+        return whileStopped(
+                () ->
+                        ClusterBackup.take(
+                                to,
+                                target ->
+                                        ClusterBackup.copy(
+                                                node.ingress(),
+                                                node.nodeId(),
+                                                EpochFiles.used(node.nodeDir()),
+                                                node.nodeDir(),
+                                                target),
+                                lines));
+    }
+
+    /** Puts a backup into the place of the stopped node's state. @return the report. */
+    public Map<String, Object> restore(final Path from) {
+        final StoredBackup backup = StoredBackup.in(from);
+        return whileStopped(
+                () -> {
+                    final int epoch = backup.epochAfter(EpochFiles.used(node.nodeDir()));
+                    backup.putInto(node.nodeDir(), epoch);
+                    lines.accept(
+                            "node %d has the state of %s, of cell %s; what it had is in %s"
+                                    .formatted(
+                                            node.nodeId(),
+                                            backup.manifest().takenAt(),
+                                            backup.manifest().cluster(),
+                                            node.nodeDir().resolve("replaced")));
+                    onOtherHosts("restore --from " + quoted(backup.directory()));
+                    lines.accept("then: " + START);
+                    lines.accept(
+                            "then, with the highest epoch that any host has named: berth cluster raise-epoch --epoch %d --ingress %s"
+                                    .formatted(epoch, quoted(node.ingress())));
+                    return Map.of("node", node.nodeId(), "heldFor", epoch);
+                });
+    }
+
+    /**
+     * Has the stopped node leave an entry out, once a majority is known to have stopped at it in
+     * one state (rule 32). What is known so far goes from host to host in the command that is
+     * named.
+     *
+     * @param seen as the host before has named it; null on the first.
+     * @return the report.
+     */
+    public Map<String, Object> skip(final long position, final String seen) {
+        return whileStopped(
+                () -> {
+                    final FailedEntryFile own = new FailedEntryFile(node.nodeDir());
+                    final SortedSet<Integer> stopped = new TreeSet<>();
+                    final EntrySkip skip = agreed(position, seen, own.read().orElse(null), stopped);
+                    final boolean isMajority = 2 * stopped.size() > node.memberIds().size();
+                    final String command =
+                            "skip-entry --position %d --seen %s@%s"
+                                    .formatted(position, list(stopped.stream()), skip);
+                    lines.accept(
+                            "%d of %d nodes are known to have stopped at position %d in one state"
+                                    .formatted(stopped.size(), node.memberIds().size(), position));
+                    if (isMajority) {
+                        SkipEntryTool.addProperty(file, skip);
+                        lines.accept(
+                                "node %d leaves the entry out: %s is set in %s"
+                                        .formatted(node.nodeId(), SkipProperty.KEY, file));
+                        onOtherHosts(command);
+                        lines.accept("then: " + START);
+                        lines.accept(
+                                "then, to see that the digests are equal: berth cluster status --ingress "
+                                        + quoted(node.ingress()));
+                        lines.accept(
+                                "then, so that the setting may go: berth cluster snapshot --ingress "
+                                        + quoted(node.ingress()));
+                    } else {
+                        lines.accept("nothing is changed until that is a majority");
+                        lines.accept(
+                                "next, on the host of another node (%s): %s"
+                                        .formatted(others(stopped), line(command)));
+                    }
+                    return Map.of(
+                            "node",
+                            node.nodeId(),
+                            "position",
+                            position,
+                            "stopped",
+                            stopped,
+                            "leftOut",
+                            isMajority);
+                });
+    }
+
+    /** Adds this node's word to that of those before; {@code stopped} gets all who gave theirs. */
+    private EntrySkip agreed(
+            final long position,
+            final String seen,
+            final FailedEntry own,
+            final Set<Integer> stopped) {
+        final boolean stoppedThere = own != null && own.position() == position;
+        if (stoppedThere) {
+            stopped.add(node.nodeId());
+            lines.accept("node %d stopped at: %s".formatted(node.nodeId(), own.entry()));
+        }
+        if (seen == null) {
+            if (!stoppedThere) {
+                throw new UserError(
+                        own == null
+                                ? "node %d has stopped at no entry: begin on the host of one that has"
+                                        .formatted(node.nodeId())
+                                : "node %d stopped at position %d, not at %d"
+                                        .formatted(node.nodeId(), own.position(), position));
+            }
+            return own.skip();
+        }
+        final Matcher before = SEEN.matcher(seen.strip());
+        final boolean isWhole = before.matches() && Long.parseLong(before.group(2)) == position;
+        if (isWhole) {
+            Arrays.stream(before.group(1).split(",")).map(Integer::valueOf).forEach(stopped::add);
+        }
+        if (!isWhole || !node.memberIds().containsAll(stopped)) {
+            throw new UserError(
+                    "--seen is not of this entry and cell: copy it as the host before has named it");
+        }
+        final long digest = Long.parseUnsignedLong(before.group(3), 16);
+        if (stoppedThere && own.digestBefore() != digest) {
+            throw SkipEntryTool.differing(position);
+        }
+        return EntrySkip.at(position, digest);
+    }
+
+    private Map<String, Object> whileStopped(final Work work) {
+        try (NodeLocks lock = NodeLocks.ofData(node.nodeDir())) {
+            try {
+                return work.run();
+            } finally {
+                NodeFiles.giveToOwner(node.nodeDir());
+            }
+        } catch (final NodeStartException ex) {
+            throw new UserError(
+                    ex.getMessage()
+                            + "; this needs the node stopped (systemctl stop berth-node), and its user or root",
+                    ex);
+        } catch (final IOException ex) {
+            throw new UserError("cannot change " + node.nodeDir() + ": " + Errors.reason(ex), ex);
+        }
+    }
+
+    private void onOtherHosts(final String command) {
+        if (node.memberIds().size() > 1) {
+            lines.accept(
+                    "next, on the host of each other node (%s) that has not said this yet: %s"
+                            .formatted(others(Set.of(node.nodeId())), line(command)));
+        }
+    }
+
+    private String line(final String command) {
+        return "berth cluster " + command + " --config " + quoted(file);
+    }
+
+    private String others(final Set<Integer> known) {
+        return list(node.memberIds().stream().filter(id -> !known.contains(id)));
+    }
+
+    private static String list(final Stream<Integer> ids) {
+        return ids.map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    /** As a shell takes it for one word. */
+    private static String quoted(final Object word) {
+        final String text = word.toString();
+        return text.matches("[\\w/.,:=@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}

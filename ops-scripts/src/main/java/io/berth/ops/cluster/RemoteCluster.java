@@ -1,0 +1,210 @@
+package io.berth.ops.cluster;
+
+import io.berth.client.transport.IngressEndpoints;
+import io.berth.client.transport.KeyFinder;
+import io.berth.config.BackgroundThread;
+import io.berth.node.ControlClient;
+import io.berth.node.NodeControl;
+import io.berth.node.NodeReport;
+import io.berth.node.RestartMode;
+import io.berth.ops.Await;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.UserError;
+import io.berth.ops.output.Errors;
+import io.berth.wire.Identity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The nodes of a cell by address: each is asked through its control service, and one that does not
+ * answer counts as down. Not thread safe.
+ */
+public final class RemoteCluster implements ClusterNodes {
+    private static final Duration INTERVAL = Duration.ofMillis(100);
+
+    private final Map<Integer, RemoteNode> nodes = new TreeMap<>();
+
+    private RemoteCluster() {}
+
+    /**
+     * Learns all members from those that answer, so one address is enough.
+     *
+     * @throws CheckFailed when none does in time, or the key is refused.
+     */
+    public static RemoteCluster connect(final String ingress, final Duration limit) {
+        final Identity identity;
+        try {
+            identity = KeyFinder.find(ingress);
+        } catch (final IllegalArgumentException ex) {
+            throw new UserError(ex.getMessage(), ex);
+        }
+        final Map<String, RemoteNode> known = new HashMap<>();
+        final Function<String, RemoteNode> at =
+                address ->
+                        known.computeIfAbsent(
+                                address,
+                                any -> new RemoteNode(new ControlClient(address, identity)));
+        final List<RemoteNode> given =
+                addresses(ingress).values().stream().map(at).distinct().toList();
+        final RemoteCluster cluster = new RemoteCluster();
+        Await.until(
+                limit,
+                INTERVAL,
+                () -> cluster.learn(given, at) || given.stream().anyMatch(RemoteNode::refuses));
+        if (cluster.nodes.isEmpty()) {
+            throw new CheckFailed(
+                    given.stream()
+                            .filter(RemoteNode::refuses)
+                            .findFirst()
+                            .map(node -> "the cell " + node.problem())
+                            .orElse(
+                                    "the cell "
+                                            + given.stream()
+                                                    .map(RemoteNode::problem)
+                                                    .collect(Collectors.joining("; "))
+                                            + ". This needs TCP to the nodes' ingress ports, and nodes newer than version 0.1"));
+        }
+        return cluster;
+    }
+
+    private boolean learn(final List<RemoteNode> given, final Function<String, RemoteNode> at) {
+        final List<Optional<NodeReport>> reports = atOnce(given, RemoteNode::report);
+        Map<Integer, String> first = null;
+        for (int i = 0; i < given.size(); i++) {
+            if (reports.get(i).isEmpty()) {
+                continue;
+            }
+            final NodeReport report = reports.get(i).get();
+            final Map<Integer, String> members = addresses(report.ingress());
+            first = first == null ? members : first;
+            // While a host is replaced, the nodes of one cell differ in its address.
+            if (Collections.disjoint(first.values(), members.values())) {
+                throw new UserError(
+                        "these addresses are of two cells: "
+                                + first.values()
+                                + " and "
+                                + members.values());
+            }
+            nodes.put(report.node(), given.get(i));
+            members.forEach((id, address) -> nodes.putIfAbsent(id, at.apply(address)));
+        }
+        return first != null;
+    }
+
+    private static Map<Integer, String> addresses(final String ingress) {
+        final Map<Integer, String> addresses = new TreeMap<>();
+        for (final String endpoint : IngressEndpoints.parse(ingress).split(",")) {
+            final String[] parts = endpoint.split("=", 2);
+            addresses.put(Integer.valueOf(parts[0]), parts[1]);
+        }
+        return addresses;
+    }
+
+    /** So that silent hosts cost one time-out together. */
+    private static <T, R> List<R> atOnce(final List<T> all, final Function<T, R> ask) {
+        final List<CompletableFuture<R>> answers =
+                all.stream()
+                        .map(
+                                one ->
+                                        CompletableFuture.supplyAsync(
+                                                () -> ask.apply(one),
+                                                work ->
+                                                        new BackgroundThread("berth-ask", 0, work)
+                                                                .start()))
+                        .toList();
+        return answers.stream().map(CompletableFuture::join).toList();
+    }
+
+    @Override
+    public String ingress() {
+        return ids().stream()
+                .map(id -> id + "=" + nodes.get(id).client().address())
+                .collect(Collectors.joining(","));
+    }
+
+    @Override
+    public List<Integer> ids() {
+        return List.copyOf(nodes.keySet());
+    }
+
+    @Override
+    public CounterFile counters(final int node) {
+        return nodes.get(node).report().map(CounterFile::of).orElse(CounterFile.NONE);
+    }
+
+    @Override
+    public NodeView view(final int node) {
+        final CounterFile counters = counters(node);
+        return NodeView.of(node, counters != CounterFile.NONE, counters);
+    }
+
+    @Override
+    public List<NodeView> views() {
+        return atOnce(ids(), this::view);
+    }
+
+    @Override
+    public NodeControl control(final int node) {
+        return nodes.get(node).client();
+    }
+
+    @Override
+    public void restart(final int node, final Duration grace, final Consumer<String> lines) {
+        final RemoteNode remote = nodes.get(node);
+        try {
+            lines.accept(
+                    "node-"
+                            + node
+                            + (remote.restart() == RestartMode.EXIT
+                                    ? " ends, for its service manager to start it again"
+                                    : " starts anew within its process: with new settings, but no new version (berth.restart)"));
+        } catch (final IOException ex) {
+            throw new CheckFailed(
+                    "stopped: node %d does not restart: %s".formatted(node, Errors.reason(ex)), ex);
+        }
+        if (!await(grace, remote::hasEnded)) {
+            throw new CheckFailed(
+                    "stopped: node %d has not ended after %d ms; nothing further is touched"
+                            .formatted(node, grace.toMillis()));
+        }
+    }
+
+    @Override
+    public int awaitLeader(final Duration limit) {
+        final OptionalInt[] seen = new OptionalInt[1];
+        await(
+                limit,
+                () -> {
+                    seen[0] = leader();
+                    return seen[0].isPresent();
+                });
+        return seen[0].orElseThrow(
+                () ->
+                        new CheckFailed(
+                                "no leader after "
+                                        + limit.toMillis()
+                                        + " ms; 'berth cluster status' shows the nodes"));
+    }
+
+    @Override
+    public String whyDown(final int node) {
+        return "node " + node + " " + nodes.get(node).problem();
+    }
+
+    @Override
+    public boolean await(final Duration limit, final BooleanSupplier condition) {
+        return Await.until(limit, INTERVAL, condition);
+    }
+}

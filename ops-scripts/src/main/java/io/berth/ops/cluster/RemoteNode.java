@@ -1,0 +1,81 @@
+package io.berth.ops.cluster;
+
+import io.berth.node.ControlClient;
+import io.berth.node.NodeReport;
+import io.berth.node.RestartMode;
+import io.berth.ops.output.Errors;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** One node of a {@link RemoteCluster}, and why it did not answer. One thread at a time. */
+final class RemoteNode {
+    /** A dead host costs a time-out at each look: it is left alone for so long after a slow one. */
+    private static final long REST_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ControlClient client;
+    private long askFromNs = System.nanoTime();
+    private IOException failure;
+    private Long endedRun;
+
+    RemoteNode(final ControlClient client) {
+        this.client = client;
+    }
+
+    ControlClient client() {
+        return client;
+    }
+
+    /** Empty where it does not answer, or was told to end. */
+    Optional<NodeReport> report() {
+        return ask().filter(report -> !isEnding(report));
+    }
+
+    /** Has it restart; what it says until then does not count. */
+    RestartMode restart() throws IOException {
+        final long run = client.report().run();
+        final RestartMode mode = client.restart(run);
+        endedRun = run;
+        return mode;
+    }
+
+    boolean hasEnded() {
+        return ask().filter(this::isEnding).isEmpty();
+    }
+
+    boolean refuses() {
+        return failure instanceof ControlClient.Refused;
+    }
+
+    /** Of the last look that had no answer. */
+    String problem() {
+        return failure == null
+                ? "restarts"
+                : (refuses() ? "refuses at " : "does not answer at ")
+                        + client.address()
+                        + ": "
+                        + Errors.reason(failure);
+    }
+
+    private boolean isEnding(final NodeReport report) {
+        return endedRun != null && endedRun == report.run();
+    }
+
+    private Optional<NodeReport> ask() {
+        final long startNs = System.nanoTime();
+        if (startNs - askFromNs < 0) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(client.report());
+        } catch (final IOException ex) {
+            failure = ex;
+            if (System.nanoTime() - startNs > SLOW_NS) {
+                askFromNs = System.nanoTime() + REST_NS;
+            }
+            return Optional.empty();
+        }
+    }
+}

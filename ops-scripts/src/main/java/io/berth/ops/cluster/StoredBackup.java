@@ -1,0 +1,74 @@
+package io.berth.ops.cluster;
+
+import io.berth.node.BackupManifest;
+import io.berth.node.EpochFiles;
+import io.berth.node.NodeAccess;
+import io.berth.ops.UserError;
+import io.berth.ops.output.Errors;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** A whole backup in a directory of this machine. */
+record StoredBackup(Path directory, BackupManifest manifest) {
+    static StoredBackup in(final Path from) {
+        final Path directory = from.toAbsolutePath().normalize();
+        final String none = "no whole backup is in " + directory;
+        try {
+            final BackupManifest manifest = BackupManifest.read(directory);
+            final long bytes = NodeFiles.bytes(directory);
+            if (!NodeFiles.areIn(directory) || bytes < manifest.bytes()) {
+                throw new UserError(
+                        none
+                                + ": it has %d of %d bytes; copy it again"
+                                        .formatted(bytes, manifest.bytes()));
+            }
+            return new StoredBackup(directory, manifest);
+        } catch (final AccessDeniedException ex) {
+            throw new UserError("cannot read " + ex.getFile() + ": " + Errors.reason(ex), ex);
+        } catch (final IOException ex) {
+            throw new UserError(none + hint(directory), ex);
+        }
+    }
+
+    /** People name the directory that holds their backups. */
+    private static String hint(final Path directory) {
+        try (Stream<Path> inner = Files.list(directory)) {
+            return inner.filter(NodeFiles::areIn)
+                    .max(Comparator.naturalOrder())
+                    .map(last -> "; name one of those in it, such as " + last)
+                    .orElse("");
+        } catch (final IOException ex) {
+            return "";
+        }
+    }
+
+    /** The least epoch that its state may be raised to, where nodes have seen this one. */
+    int epochAfter(final int used) {
+        final int epoch = Math.max(used, manifest.cellEpoch()) + 1;
+        if (epoch > EpochFiles.MAX_EPOCH) {
+            throw new UserError(
+                    "cell epochs are used up: " + EpochFiles.MAX_EPOCH + " is the last");
+        }
+        return epoch;
+    }
+
+    /** Replaces the state of a node that does not run; the former one is kept beside it. */
+    void putInto(final Path data, final int epoch) throws IOException {
+        if (!Files.isDirectory(data)) {
+            Files.createDirectories(data);
+        }
+        if (NodeFiles.isReplaced(data.toRealPath(), directory.toRealPath())) {
+            throw new UserError(
+                    "the backup in " + directory + " lies in what it replaces: move it first");
+        }
+        // The mark comes first: files without it would go on in an epoch that was used.
+        EpochFiles.markRestored(data, epoch);
+        NodeFiles.putAside(data);
+        NodeFiles.copy(directory, data);
+        Files.deleteIfExists(data.resolve(NodeAccess.KNOWN_FILE));
+    }
+}

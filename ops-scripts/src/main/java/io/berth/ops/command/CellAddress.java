@@ -1,0 +1,19 @@
+package io.berth.ops.command;
+
+import io.berth.client.transport.IngressEndpoints;
+import io.berth.ops.UserError;
+
+/**
+ * A cell that is known by its addresses.
+ *
+ * @param origin where they stand.
+ */
+record CellAddress(String ingress, String origin) {
+    static CellAddress of(final String text, final String origin) {
+        try {
+            return new CellAddress(IngressEndpoints.parse(text), origin);
+        } catch (final IllegalArgumentException ex) {
+            throw new UserError(origin + ": " + ex.getMessage(), ex);
+        }
+    }
+}

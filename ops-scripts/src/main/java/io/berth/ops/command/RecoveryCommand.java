@@ -1,0 +1,55 @@
+package io.berth.ops.command;
+
+import io.berth.ops.UserError;
+import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.cluster.NodeHost;
+import java.nio.file.Path;
+import java.util.Map;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A command about the data of nodes: of a whole cell, or of the one node on this host. */
+abstract class RecoveryCommand extends ReportingCommand {
+    @Mixin ConnectOptions connection;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Settings of the stopped node on this host: work on its data alone.")
+    private Path config;
+
+    @Override
+    protected final void execute() {
+        check();
+        if (config == null) {
+            writeJson(onCell());
+            return;
+        }
+        Checks.check(
+                !connection.isGiven(),
+                "--config names the cell: leave out --ingress, --dir and --cell");
+        final NodeHost host = new NodeHost(config, out::println);
+        nameCell(host.name());
+        writeJson(onHost(host));
+    }
+
+    /** Throws one line where an option is out of range. */
+    void check() {}
+
+    /** Does it for a cell. @return the report. */
+    abstract Map<String, ?> onCell();
+
+    /** Does it for one node. @return the report. */
+    abstract Map<String, ?> onHost(NodeHost host);
+
+    /** For what needs the files of all nodes. */
+    final LocalCluster localCluster() {
+        if (!connection.isLocal()) {
+            throw new UserError(
+                    "for the cell %s this goes host by host: stop all nodes, then run it on a node's host with --config /etc/berth/node.properties"
+                            .formatted(connection.name()));
+        }
+        nameCell(connection.name());
+        return connection.localCluster();
+    }
+}

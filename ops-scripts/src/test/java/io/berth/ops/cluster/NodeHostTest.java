@@ -1,0 +1,147 @@
+package io.berth.ops.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.node.EpochFiles;
+import io.berth.node.NodeConfiguration;
+import io.berth.node.NodeLocks;
+import io.berth.node.SkipProperty;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeHostTest {
+    private static final String ENTRY = "4096:00000000000000ab";
+
+    @TempDir private Path dir;
+    private final List<String> said = new ArrayList<>();
+
+    @BeforeEach
+    void layOut() throws IOException {
+        Files.createFile(dir.resolve("keys"));
+        for (int node = 0; node < 3; node++) {
+            Files.createDirectories(data(node).resolve("archive"));
+            Files.writeString(
+                    Files.createDirectory(data(node).resolve("cluster")).resolve("recording.log"),
+                    "log " + node);
+            Files.writeString(
+                    settings(node),
+                    String.join(
+                            "\r\n",
+                            "\uFEFFberth.skip.entry = 32 # an earlier one",
+                            "berth.node.id=" + node,
+                            "berth.node.dir=" + data(node),
+                            "berth.keys.file=" + dir.resolve("keys"),
+                            "berth.cluster.members=0,a:1,a:2,a:3,a:4,a:5|1,b:1,b:2,b:3,b:4,b:5|2,c:1,c:2,c:3,c:4,c:5"));
+        }
+    }
+
+    private Path data(final int node) {
+        return dir.resolve("data-" + node);
+    }
+
+    private Path settings(final int node) {
+        return dir.resolve("node " + node);
+    }
+
+    private NodeHost host(final int node) {
+        return new NodeHost(settings(node), said::add);
+    }
+
+    private String skips(final int node) {
+        return SkipProperty.format(NodeConfiguration.load(settings(node)).skips());
+    }
+
+    private void stopAt(final int node, final String digest) throws IOException {
+        Files.writeString(
+                data(node).resolve("failed-entry"), "position=4096\ndigest.before=" + digest);
+    }
+
+    private static void assertRefused(final String words, final Runnable step) {
+        final String message = assertThrows(UserError.class, step::run).getMessage();
+        assertTrue(message.contains(words), message);
+    }
+
+    @Test
+    void shouldLeaveAnEntryOutOnceAMajorityHasStoppedAtIt() throws IOException {
+        stopAt(0, "ab");
+        stopAt(1, "ab");
+
+        host(0).skip(4096, null);
+        assertEquals(
+                "next, on the host of another node (1,2): berth cluster skip-entry --position 4096 --seen 0@"
+                        + ENTRY
+                        + " --config '"
+                        + settings(0)
+                        + "'",
+                said.get(said.size() - 1));
+        host(0).skip(4096, "0@" + ENTRY);
+        host(2).skip(4096, "0@" + ENTRY);
+        assertEquals(List.of("32", "32"), List.of(skips(0), skips(2)));
+
+        host(1).skip(4096, "0@" + ENTRY);
+        assertTrue(said.toString().contains("--seen 0,1@" + ENTRY), said::toString);
+        for (int node = 0; node < 3; node++) {
+            host(node).skip(4096, "0,1@" + ENTRY);
+            assertEquals("32," + ENTRY, skips(node));
+        }
+    }
+
+    @Test
+    void shouldLeaveNothingOutWhereTheNodesDoNotAgree() throws IOException {
+        stopAt(1, "cd");
+
+        assertThrows(CheckFailed.class, () -> host(1).skip(4096, "0@" + ENTRY));
+        assertRefused("stopped at position 4096, not at 64", () -> host(1).skip(64, null));
+        assertRefused("stopped at no entry", () -> host(0).skip(4096, null));
+        assertRefused("--seen", () -> host(1).skip(64, "0,2@" + ENTRY));
+        assertRefused("--seen", () -> host(1).skip(4096, "7,8@" + ENTRY));
+        assertRefused("--seen", () -> host(1).skip(4096, "0,2"));
+        assertEquals("32", skips(1));
+    }
+
+    @Test
+    void shouldRestoreAboveEveryEpochThatItKnowsAndKeepWhatWasThere() throws IOException {
+        final Path backup = dir.resolve("backup");
+        Files.writeString(data(0).resolve("cell-epoch"), "3");
+        Files.writeString(data(1).resolve("cell-epoch"), "5");
+        host(0).backup(backup);
+
+        assertEquals(4, host(2).restore(backup).get("heldFor"));
+        host(1).restore(backup);
+
+        assertEquals(6, EpochFiles.restored(data(1)));
+        assertEquals("log 0", Files.readString(data(1).resolve("cluster/recording.log")));
+        assertEquals("log 1", Files.readString(data(1).resolve("replaced/cluster/recording.log")));
+        assertTrue(
+                said.get(said.size() - 1)
+                        .endsWith(
+                                "berth cluster raise-epoch --epoch 6 --ingress 0=a:1,1=b:1,2=c:1"));
+    }
+
+    @Test
+    void shouldTouchNothingForARestoreThatCannotWork() throws IOException {
+        final Path backup = data(2).resolve("replaced/backup");
+        host(0).backup(backup);
+
+        try (NodeLocks running = NodeLocks.ofData(data(1))) {
+            assertRefused("needs the node stopped", () -> host(1).restore(backup));
+        }
+        assertRefused("such as " + backup, () -> host(1).restore(backup.getParent()));
+        assertRefused("move it first", () -> host(2).restore(backup));
+        Files.writeString(backup.resolve("cluster/recording.log"), "lo");
+        assertRefused("2 of 5 bytes", () -> host(1).restore(backup));
+
+        assertEquals(0, EpochFiles.restored(data(1)));
+        assertEquals("log 1", Files.readString(data(1).resolve("cluster/recording.log")));
+    }
+}
