@@ -18,6 +18,7 @@
   <modules>
     <module>sbe-schemas</module>
     <module>media-driver</module>
+    <module>metrics</module>
     <module>cluster-node</module>
     <module>client</module>
     <module>worker</module>
@@ -45,6 +46,8 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- JSON of the commands that measure or report. -->
     <jackson.version>2.19.2</jackson.version>
+    <!-- Metrics: the model and text format of Prometheus's own client; its instruments would be on the path of calls. -->
+    <prometheus.version>1.10.0</prometheus.version>
     <!-- Benchmarks: warm-up, forks and allocation as the JDK's own people measure them. -->
     <jmh.version>1.37</jmh.version>
     <!-- Plots of the day simulator: draws PNG and SVG without a screen, without a service or another language. -->
@@ -63,6 +66,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>media-driver</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
@@ -77,6 +81,7 @@
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency>
         <groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>${xchart.version}</version>

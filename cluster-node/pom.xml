@@ -12,6 +12,7 @@
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>media-driver</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>

@@ -143,6 +143,21 @@
       <validValue name="DEAD" description="declared dead; what it held stays counted">3</validValue>
       <validValue name="DRAINING" description="finishes what it has">4</validValue>
     </enum>
+    <enum name="StartCause" encodingType="uint8" sinceVersion="2" description="Why a sandbox was started">
+      <validValue name="NONE" description="not known">0</validValue>
+      <validValue name="DEMAND" description="a call waited">1</validValue>
+      <validValue name="PROVISIONED" description="its function keeps so many">2</validValue>
+      <validValue name="EXPECTED" description="the keep-alive policy expected a call">3</validValue>
+    </enum>
+    <enum name="StopCause" encodingType="uint8" sinceVersion="2" description="Why a sandbox went">
+      <validValue name="NONE" description="not known">0</validValue>
+      <validValue name="IDLE" description="its keep-alive was over">1</validValue>
+      <validValue name="EVICTED" description="it made room for another">2</validValue>
+      <validValue name="NEW_VERSION" description="its function was changed">3</validValue>
+      <validValue name="WORKER" description="its worker was lost, drained or relabelled">4</validValue>
+      <validValue name="START_FAILED" description="it did not start">5</validValue>
+      <validValue name="AFTER_RUN" description="its run timed out or broke it, or no call was expected soon">6</validValue>
+    </enum>
     <enum name="SandboxState" encodingType="uint8" description="Where a sandbox stands">
       <validValue name="NONE" description="not known">0</validValue>
       <validValue name="STARTING" description="start commanded">1</validValue>
@@ -803,6 +818,15 @@
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="leaseNs" id="2" type="int64" description="from the lease of InitialiseCell to 30 s"/>
   </sbe:message>
+  <sbe:message name="Explain" id="200" sinceVersion="2" description="What the leader remembers of a call or function; answered with ExplainedCall and AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="invocationId" id="2" type="uint64" description="the call, or 0"/>
+    <field name="clientId" id="3" type="uint64" description="without an invocation: whose request, or 0"/>
+    <field name="sequence" id="4" type="uint64" description="of that request"/>
+    <field name="requestSlot" id="5" type="int32" description="of that request"/>
+    <data name="tenant" id="6" type="varString" description="without either: name of the tenant"/>
+    <data name="name" id="7" type="varString" description="and of the function"/>
+  </sbe:message>
   <sbe:message name="ListHeldCalls" id="128" sinceVersion="2" description="One page of the clients that hold calls back; answered with HeldCallsPage">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="cursor" id="2" type="uint32" description="0 at first, then nextCursor"/>
@@ -1046,6 +1070,48 @@
     <field name="correlationId" id="2" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="leaseNs" id="3" type="int64" description="as in SetLease"/>
     <field name="shortestNs" id="4" type="int64" description="the lease of InitialiseCell"/>
+  </sbe:message>
+  <sbe:message name="ExplainedCall" id="201" sinceVersion="2" description="One call or booking, before the AdminResult that answers Explain">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="correlationId" id="3" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="invocationId" id="4" type="uint64" description="0: it was refused on arrival"/>
+    <field name="clientId" id="5" type="uint64" description="whose request it was, 0: not known"/>
+    <field name="sequence" id="6" type="uint64" description="of that request"/>
+    <field name="arrivedAgoNs" id="7" type="int64" description="since it came into the log"/>
+    <field name="placedAgoNs" id="8" type="int64" description="since its placement, -1: none"/>
+    <field name="endedAgoNs" id="9" type="int64" description="since its end, -1: it is open"/>
+    <field name="runNs" id="10" type="int64" description="run time, of a booking the mean last told; -1: not known"/>
+    <field name="lastRun" id="11" type="int64" description="of a booking the last run number told"/>
+    <field name="limitCurrent" id="12" type="int64" description="as in Rejected"/>
+    <field name="limitAllowed" id="13" type="int64" description="as in Rejected"/>
+    <field name="stoppedAgoNs" id="14" type="int64" description="since the stop of stopCause, -1: none"/>
+    <field name="startNs" id="15" type="int64" description="how long its sandbox took to start, -1: not known"/>
+    <field name="requestSlot" id="16" type="int32" description="of its request"/>
+    <field name="placements" id="17" type="int32" description="how often it was placed"/>
+    <field name="askedZone" id="18" type="int32" description="as in Invoke"/>
+    <field name="zone" id="19" type="int32" description="of its worker"/>
+    <field name="idle" id="20" type="int32" description="idle sandboxes of the function at its arrival"/>
+    <field name="busy" id="21" type="int32" description="busy ones"/>
+    <field name="booked" id="22" type="int32" description="of these, booked ones"/>
+    <field name="starting" id="23" type="int32" description="starting ones"/>
+    <field name="ahead" id="24" type="int32" description="calls of the function that waited then; -1: nothing is known of its arrival"/>
+    <field name="workers" id="25" type="int32" description="that took sandboxes when its sandbox was started"/>
+    <field name="freeMb" id="26" type="int32" description="on its worker before that"/>
+    <field name="onWorker" id="27" type="int32" description="sandboxes of the function on its worker before that"/>
+    <field name="inZone" id="28" type="int32" description="the same in the zone"/>
+    <field name="state" id="29" type="InvocationState" description="where it is, or how it ended"/>
+    <field name="kind" id="30" type="PlacementKind" description="how it was placed"/>
+    <field name="booking" id="31" type="BooleanType" description="whether it is a booking"/>
+    <field name="reason" id="32" type="RejectReason" description="why it was refused"/>
+    <field name="cause" id="33" type="RejectReason" description="what it waits or waited for"/>
+    <field name="stopCause" id="34" type="StopCause" description="why the function last lost a sandbox before its arrival"/>
+    <field name="startCause" id="35" type="StartCause" description="why its sandbox was started; NONE: nothing is known of that start"/>
+    <field name="policy" id="36" type="PlacementPolicy" description="that chose the worker"/>
+    <field name="highLoad" id="37" type="BooleanType" description="whether the fleet was at the high load of the policy"/>
+    <data name="tenant" id="38" type="varString" description="empty: the function did not exist"/>
+    <data name="functionName" id="39" type="varString" description="name of the function"/>
+    <data name="workerName" id="40" type="varString" description="empty: not placed"/>
   </sbe:message>
   <sbe:message name="HeldCallsPage" id="116" sinceVersion="2" description="Answers ListHeldCalls">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>

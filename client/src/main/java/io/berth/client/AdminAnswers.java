@@ -3,6 +3,7 @@ package io.berth.client;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.CellEpochReplyDecoder;
 import io.berth.schemas.protocol.DigestMarkDecoder;
+import io.berth.schemas.protocol.ExplainedCallDecoder;
 import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.FunctionProblemDecoder;
 import io.berth.schemas.protocol.HeldCallsPageDecoder;
@@ -38,6 +39,9 @@ final class AdminAnswers {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AdminPrefaces prefaces = new AdminPrefaces();
     private long highestTerm = Long.MIN_VALUE;
+
+    /** What came before the answer to an Explain; cleared by who asks. */
+    final List<ExplainedCall> explained = new ArrayList<>();
 
     /** By function id, until the page that they come before. */
     private final Map<Long, String> problems = new HashMap<>();
@@ -87,6 +91,14 @@ final class AdminAnswers {
                 final FunctionProblemDecoder problem =
                         new FunctionProblemDecoder().wrapAndApplyHeader(buffer, offset, header);
                 problems.put(problem.functionId(), problem.text());
+                return null;
+            }
+            case ExplainedCallDecoder.TEMPLATE_ID -> {
+                final ExplainedCallDecoder call =
+                        new ExplainedCallDecoder().wrapAndApplyHeader(buffer, offset, header);
+                if (call.correlationId() == correlationId) {
+                    explained.add(RecordFields.read(ExplainedCall.class, call));
+                }
                 return null;
             }
             case SessionUseDecoder.TEMPLATE_ID -> {

@@ -156,6 +156,11 @@ public final class AdminClient implements AutoCloseable {
         return status().bookings() != null;
     }
 
+    /** What the leader remembers of calls. */
+    public Explanations explain() {
+        return new Explanations(link, answers, timeoutNs);
+    }
+
     /** Deletes a function. */
     public AdminReply deleteFunction(final String tenant, final String name) {
         checkName("tenant", tenant);

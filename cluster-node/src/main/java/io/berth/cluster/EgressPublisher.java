@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.placement.CallNote;
 import io.berth.placement.ClientMessages.Placed;
 import io.berth.placement.ClientMessages.Rejected;
 import io.berth.placement.EgressMessage;
@@ -8,6 +9,7 @@ import io.berth.placement.OperatorPages.FunctionPage;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.Preface;
 import io.berth.placement.WorkerMessages.StartSandbox;
+import io.berth.schemas.protocol.ExplainedCallEncoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PlacedEncoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -225,9 +227,19 @@ public final class EgressPublisher implements PlacementOutput {
         }
     }
 
+    /** A part of the answer to Explain, for a session that {@link #hasPeer}. */
+    void explained(
+            final long sessionId, final long correlationId, final CallNote note, final long nowNs) {
+        final ExplainedCallEncoder message =
+                new ExplainedCallEncoder()
+                        .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        note.write(message.correlationId(correlationId), nowNs);
+        send(sessionId, message.limit());
+    }
+
     // ---- on its way
 
-    private boolean hasPeer(final long sessionId) {
+    boolean hasPeer(final long sessionId) {
         return sessions.isLeader() && sessions.isOpen(sessionId);
     }
 

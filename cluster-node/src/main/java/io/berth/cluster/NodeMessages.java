@@ -2,6 +2,7 @@ package io.berth.cluster;
 
 import io.berth.placement.OperatorMessages.AdminResult;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.schemas.protocol.ExplainDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -12,8 +13,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Messages of the log that are for the nodes, not for the state machine: how they write the next
- * term, what peers read, and which keys workers have. A released node counts them as undecodable
- * and goes on. Single threaded.
+ * term, what peers read, which keys workers have, and what became of a call. A released node counts
+ * them as undecodable and goes on. Single threaded.
  */
 final class NodeMessages {
     private final StructureCheck structure = StructureCheck.protocol();
@@ -22,9 +23,14 @@ final class NodeMessages {
     private final SetFeatureLevelDecoder set = new SetFeatureLevelDecoder();
     private final EgressPublisher publisher;
     private final WorkerKeyCheck workerKeys;
+    private final Explainer explainer;
     private int wantedLevel = FeatureLevel.FIRST;
 
-    NodeMessages(final EgressPublisher publisher, final WorkerKeyCheck workerKeys) {
+    NodeMessages(
+            final EgressPublisher publisher,
+            final WorkerKeyCheck workerKeys,
+            final Explainer explainer) {
+        this.explainer = explainer;
         this.workerKeys = workerKeys;
         this.publisher = publisher;
     }
@@ -47,6 +53,7 @@ final class NodeMessages {
         if (templateId != PeerVersionDecoder.TEMPLATE_ID
                         && templateId != SetFeatureLevelDecoder.TEMPLATE_ID
                         && templateId != WorkerKeysDecoder.TEMPLATE_ID
+                        && templateId != ExplainDecoder.TEMPLATE_ID
                 || structure.check(buffer, offset, length) != StructureCheck.OK) {
             return 0;
         }
@@ -55,6 +62,8 @@ final class NodeMessages {
             publisher.onPeerVersion(sessionId, peer.version());
         } else if (templateId == WorkerKeysDecoder.TEMPLATE_ID) {
             workerKeys.onWorkerKeys(sessionId, buffer, offset);
+        } else if (templateId == ExplainDecoder.TEMPLATE_ID) {
+            explainer.onExplain(sessionId, buffer, offset);
         } else {
             set.wrapAndApplyHeader(buffer, offset, header);
             setLevel(sessionId, set.correlationId(), set.featureLevel());

@@ -10,6 +10,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.berth.config.HeapUse;
+import io.berth.placement.CallJournal;
 import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.state.FeatureLevel;
@@ -44,6 +45,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private final IntConsumer levelKeeper;
     private final SessionLimits sessionLimits;
     private final HeapUse heapUse = new HeapUse();
+    private final ServiceWindow window = new ServiceWindow();
     private final EpochWatch epochs;
     private final LeadershipLog leadership;
     private final EntryEffects effects = new EntryEffects();
@@ -59,11 +61,15 @@ public final class PlacementClusteredService implements ClusteredService {
     private SessionRoster roster;
     private StoragePolicyAdapter storagePolicy;
     private PlacementHeart heart;
+    private CallJournal journal;
     private IngressAdapter ingress;
     private NodeMessages nodeMessages;
     private long digestBefore;
     private int levelInForce;
     private int nextLevel;
+
+    /** Background work is also done while a snapshot is half loaded. */
+    private boolean isStarted;
 
     /**
      * @param heartFactory makes the state machine around its output.
@@ -119,8 +125,13 @@ public final class PlacementClusteredService implements ClusteredService {
         holder = new CallHolder(storage, sessions);
         roster = new SessionRoster(sessionLimits, sessions);
         storagePolicy = new StoragePolicyAdapter(storage, publisher);
-        nodeMessages = new NodeMessages(publisher, new WorkerKeyCheck(certifier, sessions, log));
         heart = heartFactory.apply(publisher);
+        journal = heart.keepJournal();
+        nodeMessages =
+                new NodeMessages(
+                        publisher,
+                        new WorkerKeyCheck(certifier, sessions, log),
+                        new Explainer(journal, publisher, (sessionId, tenant) -> true));
         ingress = new IngressAdapter(heart.commands(), publisher, events);
         cluster.clientSessions().forEach(this::take);
         if (snapshotImage != null) {
@@ -129,6 +140,7 @@ public final class PlacementClusteredService implements ClusteredService {
             levelInForce();
         }
         skips.startAt(cluster.logPosition());
+        isStarted = true;
         publishProgress();
     }
 
@@ -307,16 +319,24 @@ public final class PlacementClusteredService implements ClusteredService {
         counters.increment(ServiceCounters.Kind.SNAPSHOTS_TAKEN);
     }
 
-    /** Looks at this process, not at the state. */
+    /** Changes nothing of the state. */
     @Override
     public int doBackgroundWork(final long nowNs) {
         leadership.poll(nowNs, cluster.memberId());
+        if (isStarted) {
+            window.poll(cluster.logPosition(), journal);
+        }
         if (heapUse.poll(nowNs)) {
             counters.set(ServiceCounters.Kind.ALLOCATED_BYTES, heapUse.allocatedBytes());
             counters.set(ServiceCounters.Kind.COLLECTIONS, heapUse.collections());
             storage.publish(counters);
         }
         return 0;
+    }
+
+    /** What other threads see of this service. */
+    public ServiceWindow window() {
+        return window;
     }
 
     /** Whether any call waits after the last entry; from any thread. */
@@ -326,6 +346,7 @@ public final class PlacementClusteredService implements ClusteredService {
 
     @Override
     public void onRoleChange(final Cluster.Role newRole) {
+        journal.leads(newRole == Cluster.Role.LEADER);
         if (newRole != Cluster.Role.LEADER) {
             publisher.onLeadershipLost();
             leadership.onLeadershipLost();

@@ -19,6 +19,7 @@ import io.berth.cluster.NodeStorage;
 import io.berth.cluster.Outbox;
 import io.berth.cluster.PlacementCertifier;
 import io.berth.cluster.PlacementClusteredService;
+import io.berth.cluster.ServiceWindow;
 import io.berth.cluster.SessionLimits;
 import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
@@ -144,6 +145,7 @@ public final class BerthNode implements AutoCloseable {
         private DriverDirectory driverDirectory;
         private File marksDir;
         private LoggedVersion version;
+        private volatile ServiceWindow window;
 
         public Context(final NodeConfiguration configuration) {
             this.configuration = configuration;
@@ -295,6 +297,11 @@ public final class BerthNode implements AutoCloseable {
         /** Has to be polled on the thread of the media driver's sender. */
         SetupRepeater setupRepeater() {
             return setupRepeater;
+        }
+
+        /** Of the placement service, once that is made. */
+        ServiceWindow window() {
+            return window;
         }
 
         ErrorHandler errorHandler() {
@@ -456,6 +463,7 @@ public final class BerthNode implements AutoCloseable {
 
         ClusteredServiceContainer.Context containerContext() {
             final ClusteredService placement = service.get();
+            window = placement instanceof PlacementClusteredService ours ? ours.window() : null;
             if (waits != null && placement instanceof PlacementClusteredService ours) {
                 waits.hasQueued(ours::hasQueued);
             }

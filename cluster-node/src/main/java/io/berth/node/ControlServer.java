@@ -2,6 +2,7 @@ package io.berth.node;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.berth.metrics.HttpServers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
@@ -73,19 +74,12 @@ final class ControlServer implements AutoCloseable {
                         configuration.aeronDir());
         access = new NodeAccess(configuration, log);
         threads.allowCoreThreadTimeOut(true);
-        // The JDK's server takes its limits from nowhere else; times are seconds.
-        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
-        System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "600");
-        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
-        System.getProperties()
-                .putIfAbsent("jdk.httpserver.maxConnections", Integer.toString(CONNECTIONS));
         final String address = configuration.self().ingress();
         try {
             server =
-                    HttpServer.create(
+                    HttpServers.bind(
                             new InetSocketAddress(
-                                    MemberEndpoints.host(address), MemberEndpoints.port(address)),
-                            CONNECTIONS);
+                                    MemberEndpoints.host(address), MemberEndpoints.port(address)));
             server.createContext("/", this::handle);
             server.setExecutor(threads);
             server.start();

@@ -4,9 +4,11 @@ import io.berth.cluster.EntrySkip;
 import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
+import io.berth.metrics.HttpAddress;
 import io.berth.placement.state.CellSettings;
 import io.berth.transport.DriverDirectory;
 import io.berth.wire.KeyFile;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -22,6 +24,7 @@ import java.util.function.Consumer;
  * @param electionLimitNs how long an election may stand still before the node ends.
  * @param pausesNs for benchmarks: all processes of the cluster may stand still together for so
  *     long, and nobody takes a leader or a peer for dead meanwhile.
+ * @param httpAddress where metrics are served, null: nowhere.
  * @param skips entries of the log to leave out (rule 32).
  * @param minSharedMemory free shared memory wanted at start; negative: computed from the other
  *     values.
@@ -48,6 +51,7 @@ public record NodeConfiguration(
         int outboxMessages,
         BackupSettings backup,
         RestartMode restart,
+        InetSocketAddress httpAddress,
         List<EntrySkip> skips,
         CellSettings cell) {
     static final int DEFAULT_SESSIONS = 256;
@@ -155,6 +159,7 @@ public record NodeConfiguration(
                         properties.number("berth.outbox.messages", 4_096, 16, 1 << 20),
                         backup,
                         RestartMode.read(properties),
+                        HttpAddress.read(properties),
                         SkipProperty.parse(properties.text(SkipProperty.KEY)),
                         CellConfiguration.read(properties, new SecureRandom()));
         if (properties.text("berth.ingress.term") != null) {

@@ -2,6 +2,7 @@ package io.berth.node;
 
 import io.berth.cluster.Failures;
 import io.berth.config.ProcessLog;
+import io.berth.metrics.MetricsServer;
 import io.berth.transport.DriverSetup;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
@@ -134,13 +135,19 @@ public final class NodeLauncher {
     }
 
     private int runNode(final NodeConfiguration configuration) {
-        try (NodeLocks locks = NodeLocks.acquire(configuration)) {
+        final NodeMonitor monitor = new NodeMonitor(configuration);
+        try (NodeLocks locks = NodeLocks.acquire(configuration);
+                MetricsServer ignored =
+                        MetricsServer.start(
+                                configuration.httpAddress(),
+                                monitor,
+                                NodeStartException::badEnvironment)) {
             StartChecks.sharedMemory(configuration);
             StartChecks.ports(configuration);
             process = "berth node " + configuration.nodeId();
             final ProcessLog log = new ProcessLog(err, process);
             try (ControlServer control = new ControlServer(configuration, log, run)) {
-                return runParts(configuration, locks, control, log);
+                return runParts(configuration, locks, control, monitor, log);
             }
         }
     }
@@ -149,6 +156,7 @@ public final class NodeLauncher {
             final NodeConfiguration configuration,
             final NodeLocks locks,
             final ControlServer control,
+            final NodeMonitor monitor,
             final ProcessLog log) {
         NodeRejoin.run(configuration, log, stopRequested::get);
         if (stopRequested.get()) {
@@ -165,10 +173,12 @@ public final class NodeLauncher {
         final BerthNode node = BerthNode.launch(context);
         try {
             control.admitBy(context.access());
+            monitor.watch(context.window());
             log(out, "ready");
             out.flush();
             awaitEnd();
         } finally {
+            monitor.watch(null);
             CloseGuard.close(node::close, closeLimitMs(), this::endByForce);
         }
         if (stopRequested.get()) {

@@ -139,6 +139,7 @@ final class Bookings {
         state.cell.add(CellTable.BOOKED_COMPLETED, completed);
         state.cell.add(CellTable.COMPLETED, completed);
         state.cell.add(CellTable.BOOKED_FAILED, failed);
+        core.observer.bookedRuns(later, completed, failed);
     }
 
     private long growth(final int worker, final LongColumn column, final long sum) {
@@ -167,6 +168,7 @@ final class Bookings {
             final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
             core.functionService.runsTook(function, use.runs, use.busyNs);
             core.keepAlive.ranUnderBooking(function);
+            core.observer.ran(sandbox, use.runs, use.busyNs);
             sandboxes.set(
                     sandbox,
                     SandboxTable.USES,

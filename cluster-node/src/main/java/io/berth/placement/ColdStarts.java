@@ -5,6 +5,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.PolicySettings;
+import io.berth.schemas.protocol.StartCause;
 
 /**
  * Starts of sandboxes for what waits: how many a function lacks, where they go, and the capacity
@@ -106,7 +107,7 @@ final class ColdStarts {
 
     private void start(final int function, final int worker) {
         core.scaleUp.take(function);
-        core.sandboxes.start(function, worker);
+        core.sandboxes.start(function, worker, StartCause.DEMAND);
     }
 
     private void waitForCapacity(final int function, final long missing, final boolean isItsTurn) {

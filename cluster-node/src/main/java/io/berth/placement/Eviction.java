@@ -247,6 +247,7 @@ final class Eviction {
         functions.add(function, FunctionTable.EVICTIONS, 1);
         core.sandboxes.stop(idle);
         sandboxes.set(idle, SandboxTable.EVICTED_FOR, function);
+        core.observer.evicted(idle);
     }
 
     /**

@@ -60,6 +60,7 @@ final class Invocations {
         state.requestSlots.set(slot, RequestSlotTable.STATE, RequestSlotTable.OPEN);
         state.requestSlots.set(slot, RequestSlotTable.INVOCATION, invocation);
         state.clients.add(client, ClientTable.OPEN, 1);
+        core.observer.arrived(invocation);
         return invocation;
     }
 
@@ -90,6 +91,7 @@ final class Invocations {
             core.scheduler.queueChanged(function);
         }
         wakeAt(invocation, table.get(invocation, InvocationTable.DEADLINE_AT_NS));
+        core.observer.waits(invocation);
     }
 
     private void leaveQueue(final int invocation) {
@@ -148,6 +150,7 @@ final class Invocations {
                         && core.bookings.book(invocation, sandbox);
         wakeAt(invocation, deadlineNs < expiryNs && !isBooking ? deadlineNs : expiryNs);
         countPlacement(kind);
+        core.observer.placed(invocation);
         core.responses.placed(invocation);
     }
 
@@ -439,6 +442,7 @@ final class Invocations {
                     token,
                     end);
         }
+        core.observer.ended(invocation, end);
         close(invocation);
     }
 
@@ -454,6 +458,7 @@ final class Invocations {
                     end,
                     lastRun);
         }
+        core.observer.ended(invocation, end);
         close(invocation);
     }
 

@@ -9,6 +9,7 @@ import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.schemas.protocol.KeepAlivePolicy;
+import io.berth.schemas.protocol.StartCause;
 
 /**
  * How long idle sandboxes are kept, by the policy in force:
@@ -233,7 +234,7 @@ final class KeepAlive {
                         ? NONE
                         : core.starts.choice.choose(function, Limits.ANY_ZONE);
         if (worker != NONE) {
-            core.sandboxes.start(function, worker);
+            core.sandboxes.start(function, worker, StartCause.EXPECTED);
             return;
         }
         startAheadLater(function);

@@ -46,6 +46,7 @@ final class PlacementCore {
     final SandboxDemand demand;
     final CellEpochs epochs;
     final HelloValidator hellos;
+    PlacementObserver observer = PlacementObserver.NONE;
 
     PlacementCore(final PlacementOutput output, final SimulatedPolicies simulated) {
         this.output = output;

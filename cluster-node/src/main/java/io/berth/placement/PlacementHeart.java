@@ -62,6 +62,9 @@ public interface PlacementHeart {
     /** Runs under bookings that have ended, as far as their workers have told. */
     long bookedRuns();
 
+    /** From now on takes notes of calls, which changes no decision. */
+    CallJournal keepJournal();
+
     /**
      * Writes everything; the sink gets whole records in order.
      *

@@ -124,6 +124,11 @@ public final class PlacementStateMachine implements PlacementCommands, Placement
         return state.cell.get(CellTable.BOOKED_COMPLETED) + state.cell.get(CellTable.BOOKED_FAILED);
     }
 
+    @Override
+    public CallJournal keepJournal() {
+        return new CallJournal(core);
+    }
+
     PlacementState state() {
         return state;
     }

@@ -11,6 +11,7 @@ import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.TokenBucket;
 import io.berth.placement.state.WorkerTable;
+import io.berth.schemas.protocol.StartCause;
 import io.berth.schemas.protocol.WorkerState;
 
 /**
@@ -385,7 +386,7 @@ final class ProvisionedConcurrency {
             }
             functions.set(function, FunctionTable.PROVISION_LEVEL, level - periodNs);
             functions.set(function, FunctionTable.PROVISION_AT_NS, state.nowNs());
-            core.sandboxes.start(function, worker);
+            core.sandboxes.start(function, worker, StartCause.PROVISIONED);
         }
         relist(function);
     }

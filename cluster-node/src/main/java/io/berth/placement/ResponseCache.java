@@ -153,6 +153,7 @@ final class ResponseCache {
             final long inUse,
             final long allowed,
             final RejectReason cause) {
+        core.observer.refused(client, slot, reason, cause, inUse, allowed);
         slots.set(slot, RequestSlotTable.STATE, InvocationState.REJECTED.value());
         slots.set(slot, RequestSlotTable.INVOCATION, NONE);
         slots.set(slot, RequestSlotTable.REASON, reason.value() | (cause.value() << CAUSE_SHIFT));

@@ -16,6 +16,7 @@ import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
+import io.berth.schemas.protocol.StartCause;
 import io.berth.schemas.protocol.WorkerState;
 
 /**
@@ -43,7 +44,7 @@ final class Sandboxes {
     }
 
     /** Commands the start of a sandbox of the function; the table has room and the worker fits. */
-    void start(final int function, final int worker) {
+    void start(final int function, final int worker, final StartCause cause) {
         core.steps.take(2);
         final int sandbox = table.allocate();
         table.set(sandbox, SandboxTable.FUNCTION, function);
@@ -71,6 +72,7 @@ final class Sandboxes {
                 sandbox,
                 SandboxTable.START_COMMAND,
                 core.commands.issue(worker, WorkerCommands.START, state.sandboxId(sandbox), 0));
+        core.observer.starts(sandbox, cause);
     }
 
     /** The sandbox has no holder and may serve again, or is stopped where it must not. */
@@ -235,6 +237,7 @@ final class Sandboxes {
             return;
         }
         core.steps.take(1);
+        core.observer.goes(sandbox);
         changeState(sandbox, STOPPING);
         cancelTimer(sandbox);
         core.commands.issue(worker, WorkerCommands.STOP, state.sandboxId(sandbox), 0);
@@ -254,6 +257,7 @@ final class Sandboxes {
 
     /** The worker is dead: the slot stays counted until nothing can run there (rule 26). */
     void becomeLost(final int sandbox) {
+        core.observer.goes(sandbox);
         changeState(sandbox, LOST);
         wakeAt(
                 sandbox,
@@ -264,6 +268,7 @@ final class Sandboxes {
 
     /** The sandbox is gone; its slot is free. */
     void remove(final int sandbox) {
+        core.observer.goes(sandbox);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         final int worker = table.get(sandbox, SandboxTable.WORKER);
         core.steps.take(1);

@@ -33,6 +33,36 @@ final class WaitReason {
                 || causeOf(function) == RejectReason.NO_CAPACITY;
     }
 
+    /**
+     * As {@link #cause} without its searches: they take steps, which an observer must leave to the
+     * entry.
+     */
+    RejectReason atAGlance(final int invocation) {
+        final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
+        final RejectReason limit = core.limits.blocking(function);
+        if (limit != RejectReason.NONE) {
+            return limit;
+        }
+        if (core.demand.missing(function) <= 0) {
+            return RejectReason.SANDBOX_EXPECTED;
+        }
+        if (core.startFailures.isBackingOff(function)) {
+            return RejectReason.START_FAILED;
+        }
+        if (core.scaleUp.untilNextNs(function) > 0) {
+            return RejectReason.SCALE_UP_RATE;
+        }
+        if (!state.isLabelCarried(function)) {
+            return RejectReason.NO_LABELLED_WORKER;
+        }
+        if (state.candidates.mostFreeMb() < functions.get(function, FunctionTable.MEMORY_MB)) {
+            return RejectReason.NO_CAPACITY;
+        }
+        return core.capacity.mayTake(functions.get(function, FunctionTable.TENANT))
+                ? RejectReason.SANDBOX_EXPECTED
+                : RejectReason.FAIR_SHARE;
+    }
+
     private RejectReason causeOf(final int function) {
         final RejectReason limit = core.limits.blocking(function);
         if (limit != RejectReason.NONE) {

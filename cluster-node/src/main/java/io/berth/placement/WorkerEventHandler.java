@@ -120,6 +120,7 @@ final class WorkerEventHandler {
         if (!core.sandboxes.isFormer(sandbox)) {
             core.functionService.startTook(function, durationNs);
         }
+        core.observer.started(sandbox, durationNs);
         core.startFailures.succeeded(sandbox);
         core.workerReports.started(sandbox);
         core.sandboxes.becomeIdle(sandbox);
@@ -159,6 +160,7 @@ final class WorkerEventHandler {
     }
 
     private boolean ended(final int sandbox, final InvocationState end, final long durationNs) {
+        core.observer.ran(sandbox, 1, durationNs);
         final int invocation = sandboxes.invocation(sandbox);
         if (end == InvocationState.COMPLETED || end == InvocationState.FAILED) {
             core.functionService.runTook(sandboxes.get(sandbox, SandboxTable.FUNCTION), durationNs);

@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.placement.CallJournal;
 import io.berth.placement.ClientMessages.ClientWelcome;
 import io.berth.placement.ClientMessages.Rejected;
 import io.berth.placement.EgressMessage;
@@ -10,6 +11,7 @@ import io.berth.placement.OperatorMessages.StatusReply;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
+import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.placement.state.FeatureLevel;
@@ -266,5 +268,10 @@ public final class CountingHeart implements PlacementHeart {
             observer.accept(heart);
             return heart;
         };
+    }
+
+    @Override
+    public CallJournal keepJournal() {
+        return new PlacementStateMachine(null).keepJournal();
     }
 }

@@ -152,6 +152,7 @@ class AllocationTest {
         final MessageRing ring = new MessageRing();
         final PlacementStateMachine copy =
                 Snapshots.load(Snapshots.save(cell.machine), ring.asOutput());
+        copy.keepJournal().leads(true);
         final long[] sequences = new long[client.slots];
         for (int slot = 0; slot < sequences.length; slot++) {
             invoke(copy, functions, sequences, slot);

@@ -40,6 +40,9 @@ class RandomCommandsTest {
         RecordingOutput secondOut = new RecordingOutput();
         final PlacementStateMachine first = new PlacementStateMachine(firstOut.asOutput());
         PlacementStateMachine second = new PlacementStateMachine(secondOut.asOutput());
+        // Only one of the two keeps a journal, and is asked: that must change nothing.
+        final CallJournal journal = first.keepJournal();
+        journal.leads(true);
         final RandomCommands commands = new RandomCommands(seed, areBooked);
         for (int i = 0; i < COMMANDS; i++) {
             final RandomCommands.Command command = commands.next(first);
@@ -58,6 +61,9 @@ class RandomCommandsTest {
             firstOut.clear();
             secondOut.clear();
             if (i % 97 == 0) {
+                journal.overview()
+                        .functions()
+                        .forEach(one -> journal.ofFunction(one.tenant(), one.name()));
                 final List<byte[]> records = Snapshots.save(second);
                 assertEquals(first.structuralDigest(), second.structuralDigest(), where);
                 secondOut = new RecordingOutput();

@@ -22,6 +22,7 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.StartCause;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,7 +142,7 @@ class WorkerChoiceTest {
             } else {
                 assertTrue(fits(core, function, chosen), where + ", worker " + chosen);
                 assertScruples(core, function, chosen, zone, where);
-                core.sandboxes.start(function, chosen);
+                core.sandboxes.start(function, chosen, StartCause.DEMAND);
                 found++;
             }
         }
@@ -209,7 +210,7 @@ class WorkerChoiceTest {
         final WorkerChoice choice = core.starts.choice;
         assertEquals(RecordTable.NONE, choice.choose(function, Limits.ANY_ZONE));
         assertTrue(choice.isKnownMiss(function));
-        core.sandboxes.start(other, choice.choose(other, Limits.ANY_ZONE));
+        core.sandboxes.start(other, choice.choose(other, Limits.ANY_ZONE), StartCause.DEMAND);
         assertTrue(choice.isKnownMiss(function), "room has only shrunk");
         core.sandboxes.remove(core.state.sandboxes.highWater() - 1);
         assertFalse(choice.isKnownMiss(function), "it has grown");
@@ -240,10 +241,10 @@ class WorkerChoiceTest {
         final int[] counts = new int[workersOfZone.length];
         for (int i = 0; i < 24; i++) {
             final int chosen = core.starts.choice.choose(CellIds.index(function), Limits.ANY_ZONE);
-            core.sandboxes.start(CellIds.index(function), chosen);
+            core.sandboxes.start(CellIds.index(function), chosen, StartCause.DEMAND);
             counts[core.state.workers.get(chosen, WorkerTable.ZONE)]++;
             core.sandboxes.remove(core.state.workerSandboxes.last(chosen));
-            core.sandboxes.start(CellIds.index(function), chosen);
+            core.sandboxes.start(CellIds.index(function), chosen, StartCause.DEMAND);
             settleStart(core, chosen);
             final int most = Math.max(counts[0], Math.max(counts[1], counts[2]));
             final int least = Math.min(counts[0], Math.min(counts[1], counts[2]));

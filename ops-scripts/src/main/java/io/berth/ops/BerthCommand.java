@@ -6,6 +6,7 @@ import io.berth.config.JdkAccess;
 import io.berth.ops.command.ClusterCommand;
 import io.berth.ops.command.DoctorCommand;
 import io.berth.ops.command.DurationConverter;
+import io.berth.ops.command.ExplainCommand;
 import io.berth.ops.command.FunctionsCommand;
 import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.InvocationsCommand;
@@ -53,6 +54,7 @@ import picocli.CommandLine.ParameterException;
     KeysCommand.class,
     InvocationsCommand.class,
     InvokeCommand.class,
+    ExplainCommand.class,
     DoctorCommand.class,
     HelpCommand.class
 })
@@ -70,6 +72,7 @@ public final class BerthCommand {
                     "keys",
                     "invocations",
                     "invoke",
+                    "explain",
                     "soak",
                     "replay",
                     "failover",

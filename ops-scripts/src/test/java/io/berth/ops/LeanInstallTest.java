@@ -27,6 +27,7 @@ class LeanInstallTest {
                         "keys",
                         "invocations",
                         "invoke",
+                        "explain",
                         "doctor",
                         "help"),
                 List.copyOf(

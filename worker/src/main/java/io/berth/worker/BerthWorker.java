@@ -1,6 +1,7 @@
 package io.berth.worker;
 
 import io.berth.config.ProcessLog;
+import io.berth.metrics.MetricsServer;
 import io.berth.transport.SocketWaiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.KeyWatch;
@@ -63,8 +64,14 @@ public final class BerthWorker {
         final ProcessLog log = new ProcessLog(System.err, process);
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, problem) -> log.accept(thread.getName() + " ended: " + problem));
+        final WorkerMonitor monitor = new WorkerMonitor(context.settings().name());
         try (History history = history(context, log);
                 WorkerDriver driver = WorkerDriver.launch(context, log);
+                MetricsServer http =
+                        MetricsServer.start(
+                                context.httpAddress(),
+                                monitor,
+                                WorkerStartException::missingResource);
                 KeyWatch ignored = KeyWatch.start(context.keys(), log)) {
             final WorkerAgent agent =
                     new WorkerAgent(
@@ -76,6 +83,7 @@ public final class BerthWorker {
                             history,
                             driver.waiter()::wake,
                             functionLogs(context, log));
+            monitor.watch(agent.counters());
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);

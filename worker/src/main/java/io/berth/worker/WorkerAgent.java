@@ -236,4 +236,8 @@ public final class WorkerAgent implements Agent {
     WorkerProtocol protocol() {
         return protocol;
     }
+
+    WorkerCounters counters() {
+        return counters;
+    }
 }

@@ -4,11 +4,13 @@ import io.berth.client.transport.IngressEndpoints;
 import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
+import io.berth.metrics.HttpAddress;
 import io.berth.transport.DriverDirectory;
 import io.berth.wire.KeyFile;
 import io.berth.wire.LabelText;
 import io.berth.worker.protocol.WorkerSettings;
 import io.berth.worker.transport.PayloadServer;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +32,7 @@ import java.util.function.Consumer;
  * @param pausesNs for benchmarks: nodes, callers and this process may stand still together for so
  *     long without losing their sessions.
  * @param maxCallers callers with streams to this worker at a time.
+ * @param httpAddress where metrics are served, null: nowhere.
  * @param historyDir where each start writes a file of what it sees, null: nowhere.
  * @param functionLogDir where what functions print goes.
  */
@@ -44,6 +47,7 @@ public record WorkerContext(
         boolean spins,
         long pausesNs,
         int maxCallers,
+        InetSocketAddress httpAddress,
         Path historyDir,
         Path functionLogDir) {
     private static final long US = 1_000L;
@@ -104,6 +108,7 @@ public record WorkerContext(
                                 PayloadServer.DEFAULT_MAX_PAIRS,
                                 1,
                                 4_096),
+                        HttpAddress.read(properties),
                         history(properties),
                         path(properties, "berth.worker.function.log.dir", Path.of("functions")));
         properties.refuseUnknown("berth.");

@@ -9,7 +9,10 @@ import io.berth.worker.protocol.WorkerProtocol;
 import io.berth.worker.transport.PayloadServer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
 /**
@@ -19,11 +22,15 @@ import org.agrona.CloseHelper;
 final class WorkerCounters implements AutoCloseable {
     private static final int FIRST_TYPE_ID = 5101;
 
-    private record Entry(Counter counter, LongSupplier source) {}
+    /**
+     * @param copy for other threads, which may outlive the memory of the counter.
+     */
+    private record Entry(String label, Counter counter, AtomicLong copy, LongSupplier source) {}
 
     private final List<Entry> entries = new ArrayList<>();
     private final Aeron aeron;
     private final HeapUse heapUse = new HeapUse();
+    private volatile long publishedNs = System.nanoTime();
 
     WorkerCounters(
             final Aeron aeron,
@@ -82,8 +89,21 @@ final class WorkerCounters implements AutoCloseable {
         heapUse.poll(nowNs);
         for (int i = 0, size = entries.size(); i < size; i++) {
             final Entry entry = entries.get(i);
-            entry.counter.setRelease(entry.source.getAsLong());
+            final long value = entry.source.getAsLong();
+            entry.counter.setRelease(value);
+            entry.copy.setRelease(value);
         }
+        publishedNs = nowNs;
+    }
+
+    /** By label, as last published; any thread. */
+    Map<String, Long> values() {
+        return entries.stream().collect(Collectors.toMap(Entry::label, entry -> entry.copy.get()));
+    }
+
+    /** Since they were last published; any thread. */
+    long ageNs() {
+        return System.nanoTime() - publishedNs;
     }
 
     @Override
@@ -92,6 +112,11 @@ final class WorkerCounters implements AutoCloseable {
     }
 
     private void add(final String label, final LongSupplier source) {
-        entries.add(new Entry(aeron.addCounter(FIRST_TYPE_ID + entries.size(), label), source));
+        entries.add(
+                new Entry(
+                        label,
+                        aeron.addCounter(FIRST_TYPE_ID + entries.size(), label),
+                        new AtomicLong(),
+                        source));
     }
 }

@@ -72,7 +72,7 @@ public final class EndText {
     }
 
     /** What a limit means, with its values; empty where the name of the reason says it all. */
-    private static String limit(
+    public static String limit(
             final EndReason limit, final String function, final Rejection rejection) {
         final String tenant = "tenant " + function.substring(0, Math.max(0, function.indexOf('/')));
         final String of = rejection.limitCurrent() + " of " + rejection.limitAllowed();

@@ -3,9 +3,11 @@ package io.berth.ops.cell;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
 import io.berth.client.AdminReply;
+import io.berth.client.CallId;
 import io.berth.client.CellEpochInfo;
 import io.berth.client.CellStatus;
 import io.berth.client.DigestMarkInfo;
+import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.HeldCallsInfo;
@@ -195,6 +197,16 @@ public class AdminSession implements AutoCloseable {
     /** One open invocation; null: it has ended, or never was. */
     public InvocationInfo describeInvocation(final long invocationId) {
         return asking("describe the invocation", () -> client.describeInvocation(invocationId));
+    }
+
+    /** What the leader remembers of a call; null: nothing. */
+    public ExplainedCall explain(final CallId id) {
+        return asking("ask about the call", () -> client.explain().ofCall(id));
+    }
+
+    /** The last calls and refusals of a function; null: there is none of that name. */
+    public List<ExplainedCall> explain(final String tenant, final String name) {
+        return asking("ask about the function", () -> client.explain().ofFunction(tenant, name));
     }
 
     /** Ends an open invocation. @return whether there was such a one. */

@@ -1,5 +1,6 @@
 package io.berth.ops.cell;
 
+import io.berth.client.CallId;
 import io.berth.client.InvokeClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.PayloadSource;
@@ -42,6 +43,7 @@ public final class InvokeTool {
             long runUs,
             int attempts,
             long invocationId,
+            CallId callId,
             String message,
             byte[] result) {
         /** Whether the function ran and returned. */
@@ -79,6 +81,7 @@ public final class InvokeTool {
             map.put("runUs", runUs);
             map.put("attempts", attempts);
             map.put("invocationId", Long.toUnsignedString(invocationId));
+            map.put("callId", callId == null ? null : callId.toString());
             map.put("message", message);
             map.put("resultBytes", result.length);
             return map;
@@ -161,6 +164,7 @@ public final class InvokeTool {
                 outcome.durationNs() / 1_000,
                 outcome.attempts(),
                 outcome.invocationId(),
+                CallId.of(outcome),
                 outcome.text(function),
                 result);
     }

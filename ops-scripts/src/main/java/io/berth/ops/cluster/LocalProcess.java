@@ -196,4 +196,9 @@ public final class LocalProcess {
         }
         return "it said nothing; log: " + logFile();
     }
+
+    /** Where it serves its metrics, as {@code host:port}; null: nowhere. */
+    public String httpAddress() {
+        return ProcessSettings.httpAddress(directory());
+    }
 }

@@ -1,5 +1,7 @@
 package io.berth.ops.cluster;
 
+import io.berth.config.ProcessProperties;
+import io.berth.metrics.HttpAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +47,7 @@ final class ProcessSettings {
             plan(
                     process.directory().resolve(NODE_FILE),
                     nodePlaces(node, process),
-                    nodeSettings(),
+                    nodeSettings(node),
                     context.nodeProperties());
         }
         for (int worker = 0; worker < cluster.workers().size(); worker++) {
@@ -113,7 +115,10 @@ final class ProcessSettings {
                     final String old = stored.get(key);
                     if (old == null || isGiven(key) || more.containsKey(key)) {
                         written.put(key, value);
-                        if (!stored.isEmpty() && !value.equals(old) && !isOwnPath(key, old)) {
+                        if (!stored.isEmpty()
+                                && !value.equals(old)
+                                && !isOwnPath(key, old)
+                                && !key.equals(HttpAddress.KEY)) {
                             changes.add(
                                     key + "=" + value + (old == null ? "" : " (was " + old + ")"));
                         }
@@ -142,10 +147,11 @@ final class ProcessSettings {
         return places;
     }
 
-    private Map<String, String> nodeSettings() {
+    private Map<String, String> nodeSettings(final int node) {
         final Map<String, String> settings = new LinkedHashMap<>();
         settings.put(PROFILE, context.profile());
         settings.put(FAILOVER_PROFILE, context.failoverProfile());
+        serveHttp(settings, description.nodePorts().get(node).get(1));
         return settings;
     }
 
@@ -166,6 +172,7 @@ final class ProcessSettings {
         settings.put("berth.worker.zone", Integer.toString(worker % ZONES));
         settings.put(WORKER_MEMORY, Integer.toString(context.workerMemoryMb()));
         settings.put(WORKER_SANDBOXES, Integer.toString(context.workerMaxSandboxes()));
+        serveHttp(settings, description.workerPorts().get(worker));
         if (!context.workerLabels(worker).isEmpty()) {
             settings.put(WORKER_LABELS, context.workerLabels(worker));
         }
@@ -173,5 +180,19 @@ final class ProcessSettings {
             settings.put(HISTORY, directory.resolve("history").toString());
         }
         return settings;
+    }
+
+    /** On the number of one of its UDP ports, which was found free for TCP as well. */
+    private void serveHttp(final Map<String, String> settings, final int port) {
+        if (context.isToStay()) {
+            settings.put(HttpAddress.KEY, "127.0.0.1:" + port);
+        }
+    }
+
+    /** Where the process with this directory serves its metrics; null: nowhere. */
+    static String httpAddress(final Path directory) {
+        final Path node = directory.resolve(NODE_FILE);
+        return ProcessProperties.load(Files.exists(node) ? node : directory.resolve(WORKER_FILE))
+                .text(HttpAddress.KEY);
     }
 }

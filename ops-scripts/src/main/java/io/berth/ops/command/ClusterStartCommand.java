@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -98,6 +99,10 @@ public final class ClusterStartCommand extends ReportingCommand {
             cleanup.keep();
         }
         final long startMs = (System.nanoTime() - startNs) / 1_000_000;
+        final Map<String, String> http = new LinkedHashMap<>();
+        Stream.concat(cluster.nodes().stream(), cluster.workers().stream())
+                .forEach(process -> http.put(process.name(), process.httpAddress()));
+        out.println("/metrics, /live and /ready: " + String.join(",", http.values()));
         out.println("ready after " + startMs + " ms; ingress: " + cluster.ingress());
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("directory", cluster.directory().toString());
@@ -106,6 +111,7 @@ public final class ClusterStartCommand extends ReportingCommand {
         report.put("workers", cluster.workers().size());
         report.put("leader", leader);
         report.put("startMs", startMs);
+        report.put("http", http);
         writeJson(report);
         if (supervise) {
             supervise(cluster);

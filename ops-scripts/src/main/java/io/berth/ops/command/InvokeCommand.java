@@ -89,6 +89,9 @@ public final class InvokeCommand extends ReportingCommand {
             out.println();
         }
         output.err().println(answer.toText());
+        if (answer.callId() != null) {
+            output.err().println("why: berth explain " + answer.callId());
+        }
         writeJson(answer.toMap());
         if (!answer.returned()) {
             throw new CheckFailed("the function did not return: " + answer.message());

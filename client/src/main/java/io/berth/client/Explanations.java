@@ -1,0 +1,71 @@
+package io.berth.client;
+
+import io.berth.schemas.protocol.AdminResultDecoder;
+import io.berth.schemas.protocol.ExplainEncoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.wire.RecordFields;
+import java.util.List;
+import org.agrona.ExpandableArrayBuffer;
+
+/**
+ * Asks the leader what it remembers of calls. Has the thread, session and timeout of its {@link
+ * AdminClient}. Calls of tenants that the key does not have are not there.
+ */
+public final class Explanations {
+    private final AdminLink link;
+    private final AdminAnswers answers;
+    private final long timeoutNs;
+
+    Explanations(final AdminLink link, final AdminAnswers answers, final long timeoutNs) {
+        this.link = link;
+        this.answers = answers;
+        this.timeoutNs = timeoutNs;
+    }
+
+    /**
+     * @return null: it is forgotten, or never was.
+     */
+    public ExplainedCall ofCall(final CallId id) {
+        final List<ExplainedCall> calls = ask(id, "", "");
+        return calls == null || calls.isEmpty() ? null : calls.get(0);
+    }
+
+    /**
+     * @return its last calls, then its last refusals, the newest first; null: there is no such
+     *     function.
+     */
+    public List<ExplainedCall> ofFunction(final String tenant, final String name) {
+        AdminNames.checkName("tenant", tenant);
+        AdminNames.checkName("function name", name);
+        return ask(CallId.of(0), tenant, name);
+    }
+
+    private List<ExplainedCall> ask(final CallId id, final String tenant, final String name) {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final ExplainEncoder question =
+                new ExplainEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        RecordFields.write(id, question).tenant(tenant).name(name);
+        final List<ExplainedCall> calls = answers.explained;
+        calls.clear();
+        final AdminReply reply =
+                (AdminReply)
+                        link.ask(
+                                "explain",
+                                buffer,
+                                question.limit(),
+                                timeoutNs,
+                                AdminResultDecoder.TEMPLATE_ID);
+        if (reply.reason() == RejectReason.UNKNOWN_FUNCTION) {
+            return null;
+        }
+        if (!reply.isDone()) {
+            throw new AdminException("explain: refused, " + reply.reason());
+        }
+        if (reply.id() < 0 || reply.id() > calls.size()) {
+            throw new AdminException("explain: a part of the answer was lost, ask again");
+        }
+        // Those before are of a leader that did not come to its end.
+        return List.copyOf(calls.subList(calls.size() - (int) reply.id(), calls.size()));
+    }
+}

@@ -1,0 +1,78 @@
+package io.berth.cluster;
+
+import io.berth.placement.CallJournal;
+import io.berth.placement.CallNote;
+import io.berth.placement.OperatorMessages;
+import io.berth.schemas.protocol.ExplainDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.RejectReason;
+import java.util.List;
+import org.agrona.DirectBuffer;
+
+/** Answers Explain from the journal, on the leader. One thread, the service's. */
+final class Explainer {
+    /**
+     * A question searches all notes while calls wait. One that comes sooner after the last gets no
+     * answer, and is asked again.
+     */
+    static final long PAUSE_NS = 20_000_000L;
+
+    /** Whose calls a session may know of. */
+    interface Sight {
+        boolean sees(long sessionId, String tenant);
+    }
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ExplainDecoder question = new ExplainDecoder();
+    private final CallJournal journal;
+    private final EgressPublisher publisher;
+    private final Sight sight;
+    private long nextNs;
+
+    Explainer(final CallJournal journal, final EgressPublisher publisher, final Sight sight) {
+        this.journal = journal;
+        this.publisher = publisher;
+        this.sight = sight;
+    }
+
+    /**
+     * @param buffer has an Explain of sound structure.
+     */
+    void onExplain(final long sessionId, final DirectBuffer buffer, final int offset) {
+        if (!publisher.hasPeer(sessionId) || journal.nowNs() < nextNs) {
+            return;
+        }
+        nextNs = journal.nowNs() + PAUSE_NS;
+        question.wrapAndApplyHeader(buffer, offset, header);
+        final List<CallNote> notes = notes(sessionId);
+        int told = 0;
+        for (final CallNote note : notes == null ? List.<CallNote>of() : notes) {
+            if (sight.sees(sessionId, note.tenant())) {
+                publisher.explained(sessionId, question.correlationId(), note, journal.nowNs());
+                told++;
+            }
+        }
+        publisher.send(
+                new OperatorMessages.AdminResult(
+                        sessionId,
+                        question.correlationId(),
+                        told,
+                        0,
+                        notes == null ? RejectReason.UNKNOWN_FUNCTION : RejectReason.NONE));
+    }
+
+    /**
+     * @return null: for this session there is no such function.
+     */
+    private List<CallNote> notes(final long sessionId) {
+        if (question.invocationId() != 0) {
+            return journal.ofInvocation(question.invocationId());
+        }
+        if (question.clientId() != 0) {
+            return journal.ofRequest(
+                    question.clientId(), question.requestSlot(), question.sequence());
+        }
+        final String tenant = question.tenant();
+        return sight.sees(sessionId, tenant) ? journal.ofFunction(tenant, question.name()) : null;
+    }
+}

@@ -1,0 +1,121 @@
+package io.berth.node;
+
+import io.berth.metrics.Samples;
+import io.berth.placement.CellOverview;
+import io.berth.placement.CellOverview.Latency;
+import java.util.Arrays;
+
+/** A {@link CellOverview} as metrics. The sum of each over all nodes is that of the cell. */
+final class CellMetrics {
+    private CellMetrics() {}
+
+    /** What happened while this node led. */
+    static void addCounts(final Samples samples, final CellOverview cell) {
+        samples.addEach(
+                "berth_calls_placed_total", "Calls that got a sandbox", "kind", cell.placements());
+        samples.addEach(
+                "berth_calls_ended_total",
+                "Calls that ended and were not refused",
+                "end",
+                cell.ends());
+        samples.addEach(
+                "berth_calls_refused_total",
+                "Requests that were refused",
+                "reason",
+                cell.refusals());
+        add(
+                samples,
+                "berth_call_wait_seconds",
+                "From the arrival in the log to the placement",
+                cell.waits());
+        add(
+                samples,
+                "berth_call_run_seconds",
+                "Run time; under a booking the mean of each second",
+                cell.runs());
+        add(
+                samples,
+                "berth_sandbox_start_seconds",
+                "Time that a sandbox took to start",
+                cell.starts());
+        for (final CellOverview.FunctionUse one : cell.functions()) {
+            final String[] labels = labels(one);
+            samples.add("berth_function_runs_total", "Runs that ended", one.runs(), labels);
+            samples.add(
+                    "berth_function_run_seconds_total",
+                    "Their run time",
+                    one.runNs() / 1e9,
+                    labels);
+            samples.add(
+                    "berth_function_cold_total",
+                    "Calls that waited for a start",
+                    one.cold(),
+                    labels);
+            samples.add(
+                    "berth_function_refused_total",
+                    "Requests that were refused",
+                    one.refused(),
+                    labels);
+        }
+    }
+
+    /** What there is now; told by the leader alone. */
+    static void addState(final Samples samples, final CellOverview cell) {
+        samples.add("berth_calls_queued", "Calls that wait", cell.queued());
+        samples.add("berth_calls_in_flight", "Slots that calls and bookings hold", cell.inFlight());
+        samples.add("berth_functions", "Functions", cell.functionCount());
+        samples.add("berth_clients", "Clients", cell.clients());
+        samples.add(
+                "berth_fleet_memory_used_bytes",
+                "Memory of sandboxes on active workers",
+                cell.usedMb() << 20);
+        samples.add(
+                "berth_fleet_memory_bytes",
+                "Memory that active workers offer",
+                cell.totalMb() << 20);
+        samples.addEach("berth_workers", "Workers", "state", cell.workerStates());
+        samples.addEach("berth_sandboxes", "Sandboxes", "state", cell.sandboxStates());
+        for (final CellOverview.FunctionUse one : cell.functions()) {
+            final String[] labels = labels(one);
+            samples.add("berth_function_in_flight", "Slots held", one.inFlight(), labels);
+            samples.add("berth_function_queued", "Calls that wait", one.queued(), labels);
+            samples.add("berth_function_sandboxes", "Sandboxes", one.sandboxes(), labels);
+            samples.add(
+                    "berth_function_failed_starts",
+                    "Starts in a row that failed",
+                    one.failedStarts(),
+                    labels);
+            if (one.reserved() >= 0) {
+                samples.add(
+                        "berth_function_concurrency_limit",
+                        "Slots reserved",
+                        one.reserved(),
+                        labels);
+            }
+        }
+        for (final CellOverview.TenantUse one : cell.tenants()) {
+            samples.add(
+                    "berth_tenant_in_flight", "Slots held", one.inFlight(), "tenant", one.name());
+            samples.add(
+                    "berth_tenant_queued", "Calls that wait", one.queued(), "tenant", one.name());
+            samples.add(
+                    "berth_tenant_concurrency_limit",
+                    "Slots allowed",
+                    one.limit(),
+                    "tenant",
+                    one.name());
+        }
+    }
+
+    private static String[] labels(final CellOverview.FunctionUse function) {
+        return new String[] {"tenant", function.tenant(), "function", function.name()};
+    }
+
+    private static void add(
+            final Samples samples, final String name, final String help, final Latency latency) {
+        final double[] bounds = new double[Latency.BUCKETS];
+        Arrays.setAll(bounds, bucket -> Latency.boundNs(bucket) / 1e9);
+        bounds[bounds.length - 1] = Double.POSITIVE_INFINITY;
+        samples.addHistogram(name, help, bounds, latency.counts(), latency.sumUs() / 1e6);
+    }
+}

@@ -1,0 +1,138 @@
+package io.berth.node;
+
+import io.berth.cluster.ServiceCounters;
+import io.berth.cluster.ServiceWindow;
+import io.berth.metrics.CounterMetrics;
+import io.berth.metrics.Monitored;
+import io.berth.metrics.Samples;
+import io.berth.placement.CellOverview;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Metrics and health of a node, from its counters and a copy that the service makes when asked. Any
+ * thread.
+ */
+final class NodeMonitor implements Monitored {
+    /** Of the log that is committed and not applied: some 10,000 entries. */
+    static final long MOST_LAG_BYTES = 1 << 20;
+
+    private static final long READY_STILL_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LIVE_STILL_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final String COUNTERS =
+            """
+            berth-entries berth_node_log_entries_total Entries of the log that were applied
+            berth-snapshots-taken berth_node_snapshots_total Snapshots taken
+            berth-disk-free berth_node_disk_free_bytes What the node may still write
+            berth-disk-level berth_node_disk_level 0 room, 1 make room, 2 calls are held back
+            berth-internal-errors berth_node_internal_errors_total Faults of the program
+            berth-skipped-entries berth_node_skipped_entries_total Entries left out by an operator
+            berth-undecodable berth_node_undecodable_total Broken messages of peers
+            berth-keys-missing berth_node_keys_missing_total Placements for whose worker there was no key
+            berth-outbox-waiting berth_node_outbox_waiting Answers that wait for slow peers
+            berth-outbox-dropped berth_node_outbox_dropped_total Answers that slow peers have lost
+            berth-proven-back berth_node_state_went_back Proofs that the state went back
+            berth-cell-held berth_node_cell_held 1 while the cell waits for raise-epoch
+            berth-cell-epoch berth_node_cell_epoch Cell epoch in force
+            berth-feature-level berth_node_feature_level Feature level in force
+            berth-backup-time berth_node_backup_timestamp_seconds Time of the newest backup, 0 without one
+            berth-backup-interval berth_node_backup_interval_seconds Time between backups, 0 where they are off
+            berth-backup-failures berth_node_backup_failures_total Backups that failed
+            berth-collections berth_node_garbage_collections_total Garbage collections
+            """;
+
+    private final NodeConfiguration configuration;
+    private volatile ServiceWindow service;
+
+    NodeMonitor(final NodeConfiguration configuration) {
+        this.configuration = configuration;
+    }
+
+    /**
+     * @param window null: the node does not run, and its counters may be those of an earlier
+     *     process.
+     */
+    void watch(final ServiceWindow window) {
+        service = window;
+    }
+
+    @Override
+    public String whyNotLive() {
+        final ServiceWindow window = service;
+        return window != null && window.stillNs() > LIVE_STILL_NS
+                ? "the service stands still"
+                : null;
+    }
+
+    @Override
+    public String whyNotReady() {
+        final ServiceWindow window = service;
+        return window == null
+                ? "it starts, fetches the log or ends"
+                : whyNotReady(
+                        NodeOperations.readStatus(configuration.aeronDir()),
+                        window.position(),
+                        window.stillNs());
+    }
+
+    static String whyNotReady(final NodeStatus status, final long position, final long stillNs) {
+        if (!status.isSettled()) {
+            return "it neither leads nor follows (election state " + status.electionState() + ")";
+        }
+        if (position < 0 || stillNs > READY_STILL_NS) {
+            return "its service does not apply the log";
+        }
+        final long lag = status.commitPosition() - position;
+        return lag > MOST_LAG_BYTES ? "it lags by " + lag + " bytes of the log" : null;
+    }
+
+    /**
+     * @return null: there is none now.
+     */
+    CellOverview overview() {
+        final ServiceWindow window = service;
+        return window == null ? null : window.overview();
+    }
+
+    @Override
+    public void collect(final Samples samples) {
+        samples.add(
+                "berth_node_ready",
+                "1 where the node leads, or follows without lag",
+                whyNotReady() == null ? 1 : 0);
+        samples.add(
+                "berth_node_members",
+                "Nodes that the cell should have",
+                configuration.members().size());
+        final CellOverview cell = overview();
+        if (service == null) {
+            return;
+        }
+        final Map<String, Long> counters = new HashMap<>();
+        final NodeStatus status;
+        try (NodeOperations node = NodeOperations.open(configuration.aeronDir())) {
+            status = node.status();
+            for (final ServiceCounters.Kind kind : ServiceCounters.Kind.values()) {
+                counters.put(kind.label(), node.counter(kind));
+            }
+        }
+        CounterMetrics.add(samples, COUNTERS, counters);
+        samples.add("berth_node_leader", "1 where the node leads", status.isLeader() ? 1 : 0);
+        samples.add("berth_node_term", "Leadership term", status.leadershipTermId());
+        samples.add(
+                "berth_node_elections_total",
+                "Elections that the node took part in",
+                status.elections());
+        samples.add(
+                "berth_node_commit_position_bytes",
+                "Up to where its log is committed",
+                status.commitPosition());
+        if (cell != null) {
+            CellMetrics.addCounts(samples, cell);
+            if (status.isLeader()) {
+                CellMetrics.addState(samples, cell);
+            }
+        }
+    }
+}

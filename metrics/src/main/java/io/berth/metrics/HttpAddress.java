@@ -1,0 +1,33 @@
+package io.berth.metrics;
+
+import io.berth.config.ProcessProperties;
+import java.net.InetSocketAddress;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The setting that says where a process serves its metrics. */
+public final class HttpAddress {
+    public static final String KEY = "berth.http.address";
+
+    private static final Pattern FORM =
+            Pattern.compile("(?:http://)?(\\[[^]\\s]+]|[^:/\\s]*):(\\d{1,5})/?");
+
+    private HttpAddress() {}
+
+    /**
+     * @return not yet resolved; null: nothing is served.
+     */
+    public static InetSocketAddress read(final ProcessProperties properties) {
+        final String text = properties.text(KEY);
+        if (text == null) {
+            return null;
+        }
+        final Matcher form = FORM.matcher(text);
+        final int port = form.matches() ? Integer.parseInt(form.group(2)) : 0;
+        if (port < 1 || port > 65_535) {
+            throw ProcessProperties.bad(KEY, text, "host:port, such as 10.0.0.1:20111");
+        }
+        return InetSocketAddress.createUnresolved(
+                form.group(1).isEmpty() ? "0.0.0.0" : form.group(1), port);
+    }
+}

@@ -1,0 +1,23 @@
+package io.berth.metrics;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+/** Makes the HTTP servers of a process. The JDK reads their bounds once, for all of them. */
+public final class HttpServers {
+    static {
+        // Without these a peer that says nothing would hold its thread for ever.
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "600");
+        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+        System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "64");
+    }
+
+    private HttpServers() {}
+
+    /** One that listens and is not started yet. */
+    public static HttpServer bind(final InetSocketAddress address) throws IOException {
+        return HttpServer.create(address, 0);
+    }
+}

@@ -1,0 +1,97 @@
+package io.berth.metrics;
+
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The values of one scrape. */
+public final class Samples {
+    static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
+    private static final String TOTAL = "_total";
+
+    private final Map<String, CounterSnapshot.Builder> counters = new HashMap<>();
+    private final Map<String, GaugeSnapshot.Builder> gauges = new HashMap<>();
+    private final MetricSnapshots.Builder all = MetricSnapshots.builder();
+
+    Samples() {}
+
+    /**
+     * A counter where the name ends in {@code _total}, else a gauge.
+     *
+     * @param labels name and value in turn.
+     */
+    public void add(
+            final String name, final String help, final double value, final String... labels) {
+        if (name.endsWith(TOTAL)) {
+            counters.computeIfAbsent(
+                            name.substring(0, name.length() - TOTAL.length()),
+                            base -> CounterSnapshot.builder().name(base).help(help))
+                    .dataPoint(
+                            CounterDataPointSnapshot.builder()
+                                    .value(Math.max(0, value))
+                                    .labels(Labels.of(labels))
+                                    .build());
+        } else {
+            gauges.computeIfAbsent(name, base -> GaugeSnapshot.builder().name(base).help(help))
+                    .dataPoint(
+                            GaugeDataPointSnapshot.builder()
+                                    .value(value)
+                                    .labels(Labels.of(labels))
+                                    .build());
+        }
+    }
+
+    /** One value for each value of the label. */
+    public void addEach(
+            final String name,
+            final String help,
+            final String label,
+            final Map<String, Long> values) {
+        values.forEach((key, value) -> add(name, help, value, label, key));
+    }
+
+    /**
+     * @param bounds the last is infinity.
+     * @param counts of each bucket alone.
+     */
+    public void addHistogram(
+            final String name,
+            final String help,
+            final double[] bounds,
+            final long[] counts,
+            final double sum) {
+        // Counts are what peers have told: one that has overflowed must not fail the scrape.
+        final long[] sound = Arrays.stream(counts).map(count -> Math.max(0, count)).toArray();
+        all.metricSnapshot(
+                HistogramSnapshot.builder()
+                        .name(name)
+                        .help(help)
+                        .dataPoint(
+                                HistogramDataPointSnapshot.builder()
+                                        .classicHistogramBuckets(
+                                                ClassicHistogramBuckets.of(bounds, sound))
+                                        .sum(sum)
+                                        .build())
+                        .build());
+    }
+
+    byte[] toText() throws IOException {
+        counters.values().forEach(counter -> all.metricSnapshot(counter.build()));
+        gauges.values().forEach(gauge -> all.metricSnapshot(gauge.build()));
+        final ByteArrayOutputStream text = new ByteArrayOutputStream();
+        PrometheusTextFormatWriter.create().write(text, all.build());
+        return text.toByteArray();
+    }
+}

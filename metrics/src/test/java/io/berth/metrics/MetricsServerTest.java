@@ -1,0 +1,134 @@
+package io.berth.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.config.ConfigurationException;
+import io.berth.config.ProcessProperties;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class MetricsServerTest implements Monitored {
+    private volatile String whyNotReady = "an election runs";
+    private final MetricsServer server = start(0);
+
+    private MetricsServer start(final int port) {
+        return MetricsServer.start(
+                new InetSocketAddress("127.0.0.1", port), this, IllegalStateException::new);
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    @Override
+    public String whyNotLive() {
+        return null;
+    }
+
+    @Override
+    public String whyNotReady() {
+        return whyNotReady;
+    }
+
+    @Override
+    public void collect(final Samples samples) {
+        samples.add("calls_total", "Calls", 3, "function", "a\"b\\ü");
+        samples.addHistogram(
+                "wait_seconds",
+                "Waits",
+                new double[] {1, Double.POSITIVE_INFINITY},
+                new long[] {2, 3},
+                9);
+        CounterMetrics.add(
+                samples, "a known What is known\nb unknown What is not", Map.of("a", 7L, "b", -1L));
+    }
+
+    @Test
+    void shouldSayWhyItIsNotReadyWhileAnotherPeerIsSlow() throws IOException {
+        try (Socket slow = new Socket("127.0.0.1", server.port())) {
+            slow.getOutputStream().write('G');
+            assertEquals("200 live\n", ask("GET", "/live"));
+            assertEquals("503 not ready: an election runs\n", ask("GET", "/ready"));
+            whyNotReady = null;
+            assertEquals("200 ready\n", ask("GET", "/ready"));
+            assertEquals("200 ", ask("HEAD", "/ready"));
+            assertEquals("404 here are /metrics, /live and /ready\n", ask("GET", "/"));
+            assertEquals("405 only GET and HEAD\n", ask("DELETE", "/live"));
+        }
+    }
+
+    @Test
+    void shouldKeepLabelsTextAndLeaveOutWhatIsNotKnown() throws IOException {
+        final String text = ask("GET", "/metrics");
+        assertTrue(
+                text.lines()
+                        .toList()
+                        .containsAll(
+                                List.of(
+                                        "# TYPE calls_total counter",
+                                        "calls_total{function=\"a\\\"b\\\\ü\"} 3.0",
+                                        "wait_seconds_bucket{le=\"+Inf\"} 5",
+                                        "known 7.0")),
+                text);
+        assertFalse(text.contains("unknown"), text);
+    }
+
+    @Test
+    void shouldNameTheSettingWhereThePortIsTaken() {
+        final String line =
+                assertThrows(IllegalStateException.class, () -> start(server.port())).getMessage();
+        assertTrue(
+                line.startsWith("berth.http.address=127.0.0.1:" + server.port() + " can't be used"),
+                line);
+    }
+
+    @Test
+    void shouldReadAddressesAsPeopleWriteThem() {
+        assertNull(read(""));
+        assertEquals(
+                InetSocketAddress.createUnresolved("10.0.0.1", 80),
+                read(" \"http://10.0.0.1:80/\" "));
+        assertEquals(InetSocketAddress.createUnresolved("0.0.0.0", 80), read(":80"));
+        assertEquals(InetSocketAddress.createUnresolved("[::1]", 80), read("[::1]:80"));
+        for (final String wrong : List.of("80", "host", "host:0", "host:65536", "::1:80")) {
+            assertThrows(ConfigurationException.class, () -> read(wrong), wrong);
+        }
+    }
+
+    private static InetSocketAddress read(final String value) {
+        return HttpAddress.read(
+                new ProcessProperties(
+                        new Properties(), Map.of("BERTH_HTTP_ADDRESS", value), new Properties()));
+    }
+
+    private String ask(final String method, final String path) throws IOException {
+        final HttpURLConnection http =
+                (HttpURLConnection)
+                        URI.create("http://127.0.0.1:" + server.port() + path)
+                                .toURL()
+                                .openConnection(java.net.Proxy.NO_PROXY);
+        http.setRequestMethod(method);
+        http.setReadTimeout(30_000);
+        try (InputStream in =
+                http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream()) {
+            return http.getResponseCode()
+                    + " "
+                    + new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,270 @@
+package io.berth.ops.cell;
+
+import static io.berth.ops.output.PlainText.duration;
+
+import io.berth.client.ExplainedCall;
+import io.berth.client.protocol.EndReason;
+import io.berth.client.protocol.EndText;
+import io.berth.client.protocol.Rejection;
+import io.berth.schemas.protocol.InvocationState;
+import io.berth.schemas.protocol.PlacementKind;
+import io.berth.schemas.protocol.PlacementPolicy;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.StartCause;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Puts what is remembered of a call into words. */
+public final class CallStory {
+    private static final int LAST_ZONE = 63;
+
+    private final ExplainedCall call;
+    private final String function;
+
+    public CallStory(final ExplainedCall call) {
+        this.call = call;
+        function =
+                call.tenant().isEmpty()
+                        ? "a function that did not exist"
+                        : call.tenant() + "/" + call.functionName();
+    }
+
+    /** Each question that the call raises, with its answer. */
+    public Map<String, String> answers() {
+        final Map<String, String> lines = new LinkedHashMap<>();
+        lines.put(
+                "call",
+                call.id() + " of " + function + ", came " + duration(call.arrivedAgoNs()) + " ago");
+        lines.put("outcome", outcome());
+        if (call.arrival().ahead() >= 0) {
+            lines.put("it found", found());
+        }
+        if (call.state() == InvocationState.REJECTED) {
+            lines.put("why refused", obstacle());
+        } else if (call.obstacle().cause() != RejectReason.NONE) {
+            lines.put("why queued", obstacle());
+        }
+        if (call.kind() == PlacementKind.COLD) {
+            lines.put("why cold", whyCold());
+        }
+        if (call.kind() != PlacementKind.NONE) {
+            lines.put("why this worker", whyThisSandbox());
+            lines.put("its sandbox", whyStartedThere());
+        }
+        if (call.placements() > 1) {
+            lines.put(
+                    "placed again",
+                    call.placements()
+                            + " placements: its payload did not reach a worker in time, or was refused there");
+        }
+        if (call.booking()) {
+            lines.put("booking", booking());
+        }
+        if (!remedy().isEmpty()) {
+            lines.put("what helps", remedy());
+        }
+        return lines;
+    }
+
+    /** The facts and the answers, for programs. */
+    public Map<String, Object> toMap() {
+        final Map<String, Object> map = new LinkedHashMap<>();
+        map.put("id", call.id().toString());
+        map.put("tenant", call.tenant());
+        map.put("function", call.functionName());
+        map.put("state", call.state().name());
+        map.put("placement", call.kind().name());
+        map.put("worker", call.workerName());
+        map.put("reason", call.obstacle().reason().name());
+        map.put("cause", call.obstacle().cause().name());
+        map.put("limitCurrent", call.obstacle().limitCurrent());
+        map.put("limitAllowed", call.obstacle().limitAllowed());
+        map.put("ageMs", call.arrivedAgoNs() / 1_000_000);
+        map.put("waitedUs", waitedNs() / 1_000);
+        map.put("runUs", call.runNs() < 0 ? null : call.runNs() / 1_000);
+        map.put("bookedRuns", call.booking() ? call.lastRun() : null);
+        map.put("answers", answers());
+        return map;
+    }
+
+    private long waitedNs() {
+        return call.arrivedAgoNs() - Math.max(0, Math.max(call.placedAgoNs(), call.endedAgoNs()));
+    }
+
+    /** What became of it, in one line. */
+    public String outcome() {
+        final String when = waitedNs() == 0 ? "at once" : "after " + duration(waitedNs());
+        if (call.state() == InvocationState.QUEUED) {
+            return "has waited for " + duration(waitedNs());
+        }
+        if (call.state() == InvocationState.REJECTED) {
+            return "refused " + when + ", it did not run";
+        }
+        if (call.kind() == PlacementKind.NONE) {
+            return call.state()
+                    + " "
+                    + when
+                    + " in the queue: its caller gave up or left, or it was cancelled";
+        }
+        final String placed =
+                (call.booking() ? "booked " : "placed ")
+                        + call.kind()
+                        + " on "
+                        + call.workerName()
+                        + " "
+                        + when;
+        if (call.state() == InvocationState.PLACED) {
+            return placed + ", holds its slot";
+        }
+        if (call.state() == InvocationState.LOST) {
+            return placed + ", LOST with its worker: it may have run";
+        }
+        if (call.booking()) {
+            return placed
+                    + ", the booking is over"
+                    + (call.state() == InvocationState.COMPLETED ? "" : ": " + call.state());
+        }
+        return placed
+                + ", "
+                + call.state()
+                + (call.runNs() < 0 ? "" : " in " + duration(call.runNs()));
+    }
+
+    private String found() {
+        final ExplainedCall.Arrival then = call.arrival();
+        return "sandboxes: %s idle, %s busy (%s booked), %s starting; calls waiting: %s"
+                .formatted(then.idle(), then.busy(), then.booked(), then.starting(), then.ahead());
+    }
+
+    private RejectReason limit() {
+        return call.obstacle().cause() == RejectReason.NONE
+                ? call.obstacle().reason()
+                : call.obstacle().cause();
+    }
+
+    /** Why it was refused, or waited. */
+    public String obstacle() {
+        final ExplainedCall.Obstacle met = call.obstacle();
+        final String prefix =
+                met.reason() == RejectReason.NONE || met.reason() == limit()
+                        ? ""
+                        : met.reason() + " while it waited: ";
+        if (limit() == RejectReason.SANDBOX_EXPECTED) {
+            return prefix + "no sandbox was free for it, one had to start or come free";
+        }
+        final String text =
+                EndText.limit(
+                        EndReason.of(limit()),
+                        function,
+                        new Rejection()
+                                .set(
+                                        met.reason(),
+                                        met.cause(),
+                                        0,
+                                        0,
+                                        met.limitCurrent(),
+                                        met.limitAllowed()));
+        return prefix + limit() + (text.isEmpty() ? "" : ", " + text);
+    }
+
+    private String whyCold() {
+        final ExplainedCall.Arrival then = call.arrival();
+        if (then.ahead() < 0) {
+            return "no sandbox was free; the leader does not remember more";
+        }
+        if (then.idle() > 0) {
+            return "the idle sandboxes went to calls before it, or could not serve any more";
+        }
+        if (then.busy() + then.starting() > 0) {
+            return "every sandbox of the function was busy or still starting";
+        }
+        final String last =
+                "the function had no sandbox; the last one went "
+                        + duration(then.stoppedAgoNs() - call.arrivedAgoNs())
+                        + " before, ";
+        return switch (then.stopCause()) {
+            case IDLE -> last + "idle for longer than it was kept alive";
+            case EVICTED -> last + "evicted to make room for another function";
+            case NEW_VERSION -> last + "as the function got a new version";
+            case WORKER -> last + "as its worker was lost, drained or relabelled";
+            case START_FAILED -> last + "as it did not start";
+            case AFTER_RUN ->
+                    last + "after a run: it timed out or broke, or no call was expected soon";
+            case NONE, SBE_UNKNOWN, NULL_VAL ->
+                    "the function had no sandbox, and the leader remembers none before";
+        };
+    }
+
+    private String whyThisSandbox() {
+        final String why =
+                switch (call.kind()) {
+                    case WARM -> " had the idle sandbox that was used last";
+                    case COLD -> " had the new sandbox that was ready at its turn";
+                    default -> " had the sandbox that was free at its turn";
+                };
+        final String asked =
+                call.askedZone() > LAST_ZONE
+                        ? ""
+                        : call.askedZone() == call.zone()
+                                ? ", as asked"
+                                : ", none was at hand in zone " + call.askedZone();
+        return call.workerName() + " (zone " + call.zone() + asked + ")" + why;
+    }
+
+    private String whyStartedThere() {
+        final ExplainedCall.Start start = call.start();
+        if (start.startCause() == StartCause.NONE) {
+            return "the leader does not remember its start";
+        }
+        final String why =
+                switch (start.startCause()) {
+                    case PROVISIONED -> "as provisioned";
+                    case EXPECTED -> "ahead of an expected call";
+                    default -> "for a call that waited";
+                };
+        final String rule =
+                start.policy() == PlacementPolicy.LEAST_LOADED
+                        ? "policy least-loaded takes the one with most free memory"
+                        : "policy hybrid takes the zone asked for or with fewest of the function, draws workers there, and prefers few of the function, then the "
+                                + (start.highLoad() ? "emptiest" : "fullest");
+        return "started %s%s; %s; it had %s MB free and %s of the function, its zone %s"
+                .formatted(
+                        why,
+                        start.startNs() < 0 ? "" : ", in " + duration(start.startNs()),
+                        start.workers() == 1
+                                ? "this was the only worker in use"
+                                : "of " + start.workers() + " workers " + rule,
+                        start.freeMb(),
+                        start.onWorker(),
+                        start.inZone());
+    }
+
+    private String booking() {
+        return "client %s %s the slot for %s; %s%s; all calls under it have this id, and only the first went through the log"
+                .formatted(
+                        Long.toUnsignedString(call.id().clientId()),
+                        call.endedAgoNs() < 0 ? "has held" : "held",
+                        duration(call.placedAgoNs() - Math.max(0, call.endedAgoNs())),
+                        call.lastRun() == 0
+                                ? "its worker has told of no run"
+                                : "runs as its worker last told: " + call.lastRun(),
+                        call.runNs() < 0 ? "" : ", lately " + duration(call.runNs()) + " each");
+    }
+
+    private String remedy() {
+        return switch (limit()) {
+            case TENANT_CONCURRENCY, UNRESERVED_CONCURRENCY, TENANT_QUEUE_FULL ->
+                    "a higher limit of the tenant: see 'berth tenants set --help'";
+            case FUNCTION_CONCURRENCY, FUNCTION_DISABLED ->
+                    "a higher reserved concurrency: see 'berth functions set --help'";
+            case QUEUE_FULL -> "a longer queue of the function: see 'berth functions set --help'";
+            case SCALE_UP_RATE ->
+                    "provisioned sandboxes, or a higher scale-up rate: see 'berth functions set --help'";
+            case NO_CAPACITY, FAIR_SHARE ->
+                    "more workers, or less memory for the function: see 'berth workers list'";
+            case NO_LABELLED_WORKER -> "a worker with these labels in berth.worker.labels";
+            case START_FAILED -> "'berth functions describe' says why the last start failed";
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,135 @@
+package io.berth.ops.command;
+
+import io.berth.client.CallId;
+import io.berth.client.ExplainedCall;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cell.CallStory;
+import io.berth.ops.output.PlainText;
+import io.berth.ops.output.TextTable;
+import io.berth.schemas.protocol.InvocationState;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code berth explain}. */
+@Command(
+        name = "explain",
+        description = {
+            "Says why a call was refused, queued or cold, and why it went to its worker.",
+            "Of a function: its last calls, and its last refusals with their reasons. Exits with 1 where the leader knows no such call or function."
+        })
+public final class ExplainCommand extends CellCommand {
+    @Parameters(
+            index = "0",
+            paramLabel = "ID|FUNCTION",
+            description =
+                    "A call as 'berth invoke' and 'berth invocations list' show it, or a function as NAME or TENANT/NAME.")
+    private String subject;
+
+    @Option(
+            names = "--tenant",
+            paramLabel = "TENANT",
+            description = "Account that owns the function (default: default).")
+    private String tenant;
+
+    private CallId id;
+
+    @Override
+    void check() {
+        if (tenant == null) {
+            subject = subject.strip();
+            id = CallId.parse(subject);
+            final int slash = subject.indexOf('/');
+            tenant = slash < 0 ? "default" : subject.substring(0, slash);
+            subject = subject.substring(slash + 1);
+        }
+        Names.check("TENANT", tenant);
+        Names.check("FUNCTION", subject);
+    }
+
+    @Override
+    Map<String, ?> ask(final AdminSession cell) {
+        if (id == null) {
+            return ofFunction(cell);
+        }
+        final ExplainedCall call = cell.explain(id);
+        if (call == null) {
+            throw new CheckFailed(
+                    "the leader knows no call "
+                            + id
+                            + ": newer calls have taken its place, it never reached the cell, or it is another tenant's; 'berth explain FUNCTION' shows the last ones");
+        }
+        tell(call);
+        return new CallStory(call).toMap();
+    }
+
+    private Map<String, ?> ofFunction(final AdminSession cell) {
+        final List<ExplainedCall> all = cell.explain(tenant, subject);
+        if (all == null) {
+            throw new CheckFailed(
+                    "no function "
+                            + tenant
+                            + "/"
+                            + subject
+                            + " that you may see"
+                            + (subject.matches("[\\d.]+")
+                                    ? ", and the id of a call has 17 digits or more"
+                                    : ""));
+        }
+        final Map<Boolean, List<ExplainedCall>> refused =
+                all.stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        call -> call.state() == InvocationState.REJECTED));
+        final Map<String, Object> report = new LinkedHashMap<>();
+        report.put("tenant", tenant);
+        report.put("function", subject);
+        report.put("calls", list("calls", refused.get(false), "OUTCOME", CallStory::outcome));
+        out.println();
+        report.put("refusals", list("refusals", refused.get(true), "REASON", CallStory::obstacle));
+        all.stream()
+                .min(Comparator.comparingLong(ExplainedCall::arrivedAgoNs))
+                .ifPresent(
+                        newest -> {
+                            out.printf("%nthe newest:%n");
+                            tell(newest);
+                        });
+        return report;
+    }
+
+    private List<?> list(
+            final String what,
+            final List<ExplainedCall> calls,
+            final String heading,
+            final Function<CallStory, String> text) {
+        out.println(
+                "last " + what + ":" + (calls.isEmpty() ? " none that the leader remembers" : ""));
+        if (!calls.isEmpty()) {
+            TextTable.of(calls)
+                    .column("ID", ExplainedCall::id)
+                    .column("AGO", call -> PlainText.duration(call.arrivedAgoNs()))
+                    .column(heading, call -> PlainText.printable(text.apply(new CallStory(call))))
+                    .print(out);
+        }
+        return calls.stream().map(call -> new CallStory(call).toMap()).toList();
+    }
+
+    private void tell(final ExplainedCall call) {
+        new CallStory(call)
+                .answers()
+                .forEach(
+                        (question, answer) ->
+                                out.printf(
+                                        "%-16s %s%n",
+                                        question,
+                                        PlainText.printable(answer)
+                                                .replace("; ", "\n" + " ".repeat(17))));
+    }
+}

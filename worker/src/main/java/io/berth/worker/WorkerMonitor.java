@@ -1,0 +1,94 @@
+package io.berth.worker;
+
+import io.berth.metrics.CounterMetrics;
+import io.berth.metrics.Monitored;
+import io.berth.metrics.Samples;
+import io.berth.worker.protocol.RegistrationState;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Metrics and health of a worker, from the counters that its thread publishes anyway. Any thread.
+ */
+final class WorkerMonitor implements Monitored {
+    private static final long READY_STILL_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LIVE_STILL_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final String STILL = "its thread stands still";
+    private static final String COUNTERS =
+            """
+            berth-worker-begun berth_worker_runs_begun_total Runs that began
+            berth-worker-booked-runs berth_worker_booked_runs_total Runs that ended under bookings
+            berth-worker-running berth_worker_running Runs that go on
+            berth-worker-bookings-held berth_worker_bookings Slots that bookings hold
+            berth-worker-sandboxes berth_worker_sandboxes Sandboxes
+            berth-worker-stuck berth_worker_stuck_sandboxes Sandboxes whose run ignores its time limit
+            berth-worker-sandboxes-started berth_worker_starts_total Sandboxes that started
+            berth-worker-starts-failed berth_worker_starts_failed_total Sandboxes that did not start
+            berth-worker-refused berth_worker_refused_total Payloads that were refused
+            berth-worker-revoked berth_worker_revoked_total Placements under which no run began
+            berth-worker-bad-mac berth_worker_bad_mac_total Payloads that no balancer had certified
+            berth-worker-lease-over berth_worker_lease_over_total Payloads that came when the lease was over
+            berth-worker-malformed berth_worker_malformed_total Broken messages
+            berth-worker-double-granted berth_worker_double_granted_total Slots granted twice
+            berth-worker-registrations berth_worker_registrations_total Times that the cell took it in
+            berth-worker-callers berth_worker_callers Clients with a stream to it
+            berth-worker-callers-evicted berth_worker_callers_evicted_total Streams closed to make room
+            berth-worker-results-kept-bytes berth_worker_results_kept_bytes Results not yet acknowledged
+            berth-worker-errors berth_worker_errors_total Errors of the transport
+            berth-collections berth_worker_garbage_collections_total Garbage collections
+            """;
+
+    private final String name;
+    private volatile WorkerCounters counters;
+
+    WorkerMonitor(final String name) {
+        this.name = name;
+    }
+
+    void watch(final WorkerCounters started) {
+        counters = started;
+    }
+
+    @Override
+    public String whyNotLive() {
+        return counters != null && counters.ageNs() > LIVE_STILL_NS ? STILL : null;
+    }
+
+    @Override
+    public String whyNotReady() {
+        if (counters == null) {
+            return "it starts";
+        }
+        final Map<String, Long> values = counters.values();
+        if (values.get("berth-worker-draining") != 0) {
+            return "it ends";
+        }
+        if (values.get("berth-worker-state") != RegistrationState.REGISTERED.code()) {
+            return "the cell has not taken it in; its log says why";
+        }
+        return counters.ageNs() > READY_STILL_NS ? STILL : null;
+    }
+
+    @Override
+    public void collect(final Samples samples) {
+        samples.add(
+                "berth_worker_ready",
+                "1 where the cell has taken the worker in",
+                whyNotReady() == null ? 1 : 0,
+                "worker",
+                name);
+        if (counters != null) {
+            final Map<String, Long> values = counters.values();
+            CounterMetrics.add(samples, COUNTERS, values);
+            for (final String end : List.of("completed", "failed", "timed-out", "cancelled")) {
+                samples.add(
+                        "berth_worker_runs_total",
+                        "Runs that ended",
+                        values.get("berth-worker-" + end),
+                        "end",
+                        end.replace('-', '_'));
+            }
+        }
+    }
+}
