@@ -8,6 +8,8 @@ import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.FunctionProblemDecoder;
 import io.berth.schemas.protocol.HeldCallsPageDecoder;
 import io.berth.schemas.protocol.InvocationPageDecoder;
+import io.berth.schemas.protocol.KeyPageDecoder;
+import io.berth.schemas.protocol.KeysChangedDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PolicyReplyDecoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -155,6 +157,9 @@ final class AdminAnswers {
                     RecordFields.read(
                             CellEpochInfo.class,
                             new CellEpochReplyDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case KeysChangedDecoder.TEMPLATE_ID ->
+                    new KeysChangedDecoder().wrapAndApplyHeader(buffer, offset, header).problem();
+            case KeyPageDecoder.TEMPLATE_ID -> AdminKeys.copyOfPage(buffer, offset);
             default -> null;
         };
     }

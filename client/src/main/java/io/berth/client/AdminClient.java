@@ -499,6 +499,11 @@ public final class AdminClient implements AutoCloseable {
         return info("mark digest", message.encodedLength(), DigestMarkDecoder.TEMPLATE_ID);
     }
 
+    /** Who may do what. */
+    public AdminKeys keys() {
+        return new AdminKeys(this, link, timeoutNs);
+    }
+
     @Override
     public void close() {
         link.close();
@@ -539,7 +544,7 @@ public final class AdminClient implements AutoCloseable {
     }
 
     @SuppressWarnings("unchecked")
-    private static <T> T accepted(final String what, final Object answer) {
+    static <T> T accepted(final String what, final Object answer) {
         if (answer instanceof final AdminReply refusal) {
             throw new AdminException(what + ": refused, " + refusal.reason());
         }

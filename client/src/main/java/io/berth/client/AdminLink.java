@@ -4,7 +4,10 @@ import io.berth.client.transport.ClientDriver;
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.ClusterLinkHandler;
+import io.berth.client.transport.KeyFinder;
+import io.berth.client.transport.Login;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.RejectReason;
 import io.berth.transport.WaitingIdleStrategy;
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
@@ -37,6 +40,7 @@ final class AdminLink implements AutoCloseable {
     private int wanted;
     private Object answer;
     private boolean resend;
+    private String refusal;
 
     AdminLink(
             final String ingressEndpoints,
@@ -50,7 +54,10 @@ final class AdminLink implements AutoCloseable {
                     new ClusterLink(
                             new ClusterLinkContext()
                                     .aeron(driver.aeron())
-                                    .ingressEndpoints(ingressEndpoints),
+                                    .ingressEndpoints(ingressEndpoints)
+                                    .credentialsSupplier(
+                                            new Login(
+                                                    false, () -> KeyFinder.find(ingressEndpoints))),
                             new Handler());
         } catch (final RuntimeException ex) {
             driver.close();
@@ -84,6 +91,7 @@ final class AdminLink implements AutoCloseable {
         wanted = templateId;
         answer = null;
         copiesSent = 0;
+        refusal = null;
         resend = true;
         final long startNs = clock.nanoTime();
         if (startNs - lastPollNs > SILENCE_NS) {
@@ -116,10 +124,18 @@ final class AdminLink implements AutoCloseable {
             } else {
                 sinceNs = nowNs;
             }
+            if (refusal != null) {
+                throw new AdminException(refusal);
+            }
             if (driver.aeron().isClosed()) {
                 throw new AdminException(what + ": the media driver is gone");
             }
             idle.idle(work);
+        }
+        if (answer instanceof AdminReply reply && reply.reason() == RejectReason.NOT_ALLOWED) {
+            throw new AdminException(
+                    "role or tenants of this key do not allow it: name another with --key or BERTH_KEY,"
+                            + " or have an operator change them with 'berth keys add'");
         }
         return answer;
     }
@@ -167,6 +183,11 @@ final class AdminLink implements AutoCloseable {
                 final long nowNs, final long clusterSessionId, final long leadershipTermId) {
             answers.onConnected();
             resend = true;
+        }
+
+        @Override
+        public void onRefused(final long nowNs, final String advice) {
+            refusal = advice;
         }
 
         @Override

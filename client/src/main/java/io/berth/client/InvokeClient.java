@@ -275,6 +275,14 @@ public final class InvokeClient implements AutoCloseable {
     }
 
     /**
+     * Why the cell does not let this client call, for its key, and what to do; empty: it does, or
+     * has not said.
+     */
+    public String refusal() {
+        return protocol.notAllowed();
+    }
+
+    /**
      * @return the clock of all times of this client: monotonic, in nanoseconds.
      */
     public long nanoTime() {
@@ -412,6 +420,11 @@ public final class InvokeClient implements AutoCloseable {
         @Override
         public void onSessionLimit(final long timeNs) {
             protocol.onSessionLimit(timeNs);
+        }
+
+        @Override
+        public void onRefused(final long timeNs, final String advice) {
+            protocol.onRefused(timeNs, advice);
         }
 
         @Override

@@ -3,9 +3,12 @@ package io.berth.client;
 import io.aeron.Aeron;
 import io.aeron.security.CredentialsSupplier;
 import io.berth.client.protocol.ClientSettings;
-import io.berth.client.transport.CallerCredentials;
 import io.berth.client.transport.IngressEndpoints;
+import io.berth.client.transport.KeyFinder;
+import io.berth.client.transport.Login;
 import io.berth.config.ProcessProperties;
+import io.berth.wire.Identity;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +36,7 @@ public final class InvokeClientContext implements Cloneable {
     private LongSupplier entropy;
     private ErrorHandler errorHandler = error -> {};
     private CredentialsSupplier credentialsSupplier;
+    private Path keyFile;
     private int maxWorkerConnections = 64;
     private long workerIdleCloseNs = TimeUnit.MINUTES.toNanos(5);
     private long silenceLimitNs = TimeUnit.SECONDS.toNanos(5);
@@ -62,7 +66,13 @@ public final class InvokeClientContext implements Cloneable {
             entropy = new SecureRandom()::nextLong;
         }
         if (credentialsSupplier == null) {
-            credentialsSupplier = new CallerCredentials();
+            credentialsSupplier =
+                    new Login(
+                            true,
+                            () ->
+                                    keyFile == null
+                                            ? KeyFinder.find(ingressEndpoints)
+                                            : Identity.load(keyFile));
         }
         return this;
     }
@@ -224,6 +234,15 @@ public final class InvokeClientContext implements Cloneable {
 
     public CredentialsSupplier credentialsSupplier() {
         return credentialsSupplier;
+    }
+
+    /**
+     * @param file with the key of this client; unset: it is looked for as {@link KeyFinder#find}
+     *     says.
+     */
+    public InvokeClientContext keyFile(final Path file) {
+        this.keyFile = file;
+        return this;
     }
 
     /**

@@ -16,7 +16,10 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StoragePolicyReplyEncoder;
 import io.berth.wire.CodeContent;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -48,6 +51,7 @@ public final class EgressPublisher implements PlacementOutput {
     private final ExpandableArrayBuffer buffer =
             new ExpandableArrayBuffer(2 * Outbox.MAX_MESSAGE_LENGTH);
 
+    private Consumer<EgressMessage> beforeAnswer = answer -> {};
     private long term;
 
     EgressPublisher(
@@ -158,6 +162,9 @@ public final class EgressPublisher implements PlacementOutput {
             problems.onPlaced(placed.functionId);
         }
         if (hasPeer(message.sessionId)) {
+            if (message instanceof OperatorMessage) {
+                beforeAnswer.accept(message);
+            }
             tellProblems(message);
             if (message instanceof OperatorMessage answer) {
                 tellPreface(answer);
@@ -235,6 +242,27 @@ public final class EgressPublisher implements PlacementOutput {
                         .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
         note.write(message.correlationId(correlationId), nowNs);
         send(sessionId, message.limit());
+    }
+
+    /** Who sees each answer to a question first, and may take something out of it. */
+    void beforeAnswer(final Consumer<EgressMessage> filter) {
+        beforeAnswer = filter;
+    }
+
+    /** Sends a numbered message. @param writer returns its length with the header. */
+    void answer(final long sessionId, final ToIntFunction<MutableDirectBuffer> writer) {
+        if (hasPeer(sessionId)) {
+            send(sessionId, writer.applyAsInt(buffer));
+        }
+    }
+
+    /** The same for a message that has a term and no number. */
+    void tell(final long sessionId, final ToIntFunction<MutableDirectBuffer> writer) {
+        if (hasPeer(sessionId)) {
+            final int length = writer.applyAsInt(buffer);
+            buffer.putLong(TERM_OFFSET, term, MessageHeaderEncoder.BYTE_ORDER);
+            outbox.send(sessionId, buffer, 0, length);
+        }
     }
 
     // ---- on its way

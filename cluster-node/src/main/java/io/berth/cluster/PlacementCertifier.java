@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * Certifies placements with the newest key of their worker (rule 39). Keys differ between nodes
- * only by mistake and are no part of the state: nothing here reaches a digest. Not thread safe.
+ * Certifies placements with the key that was agreed with their worker, else with its newest shared
+ * one (rule 39). Keys are no part of the state: nothing here reaches a digest. Not thread safe.
  */
 public final class PlacementCertifier {
     /** Bytes of a certificate. */
@@ -18,9 +18,18 @@ public final class PlacementCertifier {
     private final KeyFile keys;
     private final PlacementMac placementMac = new PlacementMac();
     private final byte[] mac = new byte[MAC_LENGTH];
+    private AgreedKeys agreed;
 
     public PlacementCertifier(final KeyFile keys) {
         this.keys = keys;
+    }
+
+    void prefer(final AgreedKeys agreedKeys) {
+        agreed = agreedKeys;
+    }
+
+    boolean hasAgreed(final long sessionId) {
+        return agreed != null && agreed.has(sessionId);
     }
 
     /**
@@ -30,7 +39,8 @@ public final class PlacementCertifier {
      *     certificate is then all zeroes, which every worker refuses.
      */
     public long certify(final Placed placed) {
-        final KeyFile.Entry newest = keys.newest(placed.workerName);
+        final KeyFile.Entry ofPair = agreed == null ? null : agreed.of(placed);
+        final KeyFile.Entry newest = ofPair == null ? keys.newest(placed.workerName) : ofPair;
         if (newest == null) {
             Arrays.fill(mac, (byte) 0);
             return 0;

@@ -49,7 +49,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private final EpochWatch epochs;
     private final LeadershipLog leadership;
     private final EntryEffects effects = new EntryEffects();
-    private final SessionPrincipals principals = new SessionPrincipals();
+    private final AccessView accessView;
 
     private volatile boolean hasQueued;
     private Cluster cluster;
@@ -58,6 +58,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private Outbox outbox;
     private EgressPublisher publisher;
     private CallHolder holder;
+    private AccessControl access;
     private SessionRoster roster;
     private StoragePolicyAdapter storagePolicy;
     private PlacementHeart heart;
@@ -82,6 +83,7 @@ public final class PlacementClusteredService implements ClusteredService {
      * @param levelKeeper takes the feature level that the next term is to have; must not throw.
      * @param storage what the node has of disk, and the policy for it.
      * @param sessionLimits are told how many sessions there are.
+     * @param accessView is told the keys in force.
      */
     public PlacementClusteredService(
             final Function<PlacementOutput, PlacementHeart> heartFactory,
@@ -93,7 +95,8 @@ public final class PlacementClusteredService implements ClusteredService {
             final IntConsumer epochKeeper,
             final IntConsumer levelKeeper,
             final NodeStorage storage,
-            final SessionLimits sessionLimits) {
+            final SessionLimits sessionLimits,
+            final AccessView accessView) {
         epochs = new EpochWatch(log, epochKeeper);
         leadership = new LeadershipLog(log);
         this.heartFactory = heartFactory;
@@ -105,6 +108,7 @@ public final class PlacementClusteredService implements ClusteredService {
         this.storage = storage;
         this.levelKeeper = levelKeeper;
         this.sessionLimits = sessionLimits;
+        this.accessView = accessView;
     }
 
     @Override
@@ -123,7 +127,9 @@ public final class PlacementClusteredService implements ClusteredService {
                         () -> counters.increment(ServiceCounters.Kind.OUTBOX_DROPPED));
         publisher = new EgressPublisher(sessions, outbox, certifier, events, effects);
         holder = new CallHolder(storage, sessions);
-        roster = new SessionRoster(sessionLimits, sessions);
+        roster =
+                new SessionRoster(
+                        sessionLimits, sessions, id -> access.rightsOf(id).mayDoEverything());
         storagePolicy = new StoragePolicyAdapter(storage, publisher);
         heart = heartFactory.apply(publisher);
         journal = heart.keepJournal();
@@ -133,11 +139,17 @@ public final class PlacementClusteredService implements ClusteredService {
                         new WorkerKeyCheck(certifier, sessions, log),
                         new Explainer(journal, publisher, (sessionId, tenant) -> true));
         ingress = new IngressAdapter(heart.commands(), publisher, events);
-        cluster.clientSessions().forEach(this::take);
+        access = new AccessControl(accessView, heart, publisher, certifier);
         if (snapshotImage != null) {
             SnapshotLoaderAdapter.load(
-                    snapshotImage, storagePolicy.before(heart.loader()), cluster.idleStrategy());
+                    snapshotImage,
+                    new RecordsBefore(access::load, storagePolicy.before(heart.loader())),
+                    cluster.idleStrategy());
             levelInForce();
+        }
+        for (final ClientSession session : cluster.clientSessions()) {
+            access.take(session.id(), session.encodedPrincipal());
+            roster.onSessionOpen(session.id(), session.responseChannel());
         }
         skips.startAt(cluster.logPosition());
         isStarted = true;
@@ -146,11 +158,7 @@ public final class PlacementClusteredService implements ClusteredService {
 
     @Override
     public void onSessionOpen(final ClientSession session, final long timestamp) {
-        take(session);
-    }
-
-    private void take(final ClientSession session) {
-        principals.onSessionOpen(session);
+        access.onSessionOpen(session.id(), session.encodedPrincipal());
         roster.onSessionOpen(session.id(), session.responseChannel());
     }
 
@@ -158,7 +166,7 @@ public final class PlacementClusteredService implements ClusteredService {
     public void onSessionClose(
             final ClientSession session, final long timestamp, final CloseReason closeReason) {
         final long sessionId = session.id();
-        principals.onSessionClose(sessionId);
+        access.onSessionClose(sessionId);
         roster.onSessionClose(sessionId);
         publisher.onSessionClosed(sessionId);
         try {
@@ -192,7 +200,7 @@ public final class PlacementClusteredService implements ClusteredService {
                 ingress.onSkippedMessage(
                         timestamp, cluster.logPosition(), sessionId, buffer, offset, length);
                 onLeftOut();
-            } else {
+            } else if (access.passes(timestamp, sessionId, buffer, offset, length)) {
                 onMessage(timestamp, sessionId, buffer, offset, length);
             }
             settle();
@@ -213,7 +221,12 @@ public final class PlacementClusteredService implements ClusteredService {
                         : nodeMessages.take(sessionId, buffer, offset, length);
         if (templateId == 0) {
             ingress.onMessage(
-                    timestamp, sessionId, principals.hashOf(sessionId), buffer, offset, length);
+                    timestamp,
+                    sessionId,
+                    access.rightsOf(sessionId).hash(),
+                    buffer,
+                    offset,
+                    length);
         } else if (heart.featureLevel() == FeatureLevel.FIRST) {
             heart.commands().undecodable(timestamp, sessionId, templateId);
         } else {
@@ -314,6 +327,7 @@ public final class PlacementClusteredService implements ClusteredService {
         final SnapshotPublisher sink =
                 new SnapshotPublisher(
                         snapshotPublication, cluster.idleStrategy(), SystemNanoClock.INSTANCE);
+        access.save(sink);
         storagePolicy.save(sink);
         heart.saveTo(sink, cluster.logPosition());
         counters.increment(ServiceCounters.Kind.SNAPSHOTS_TAKEN);
@@ -423,6 +437,8 @@ public final class PlacementClusteredService implements ClusteredService {
 
     private void publishProgress() {
         hasQueued = heart.hasQueued();
+        accessView.initialised(heart.initialised());
+        counters.set(ServiceCounters.Kind.KEYS_REQUIRED, accessView.list().isRequired() ? 1 : 0);
         counters.set(ServiceCounters.Kind.ENTRIES, heart.entries());
         counters.set(ServiceCounters.Kind.CELL_INITIALISED, heart.initialised() ? 1 : 0);
         counters.set(ServiceCounters.Kind.OUTBOX_WAITING, outbox.size());

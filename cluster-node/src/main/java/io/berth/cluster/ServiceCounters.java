@@ -65,7 +65,9 @@ public final class ServiceCounters implements AutoCloseable {
         /** Bookings that were running most of the time when their workers last told. */
         BOOKINGS_RUNNING("berth-bookings-running"),
         /** Runs under bookings that have ended, as far as their workers have told. */
-        BOOKED_RUNS("berth-booked-runs");
+        BOOKED_RUNS("berth-booked-runs"),
+        /** 1: a session needs a key. */
+        KEYS_REQUIRED("berth-keys-required");
 
         private final String label;
 

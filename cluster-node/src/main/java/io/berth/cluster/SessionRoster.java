@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
@@ -57,6 +58,7 @@ final class SessionRoster {
 
     private final SessionLimits limits;
     private final EgressSessions egress;
+    private final LongPredicate isOperator;
     private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
     private final StructureCheck structure = StructureCheck.protocol();
     private final MessageHeaderDecoder received = new MessageHeaderDecoder();
@@ -64,7 +66,11 @@ final class SessionRoster {
     private long newest;
     private long term;
 
-    SessionRoster(final SessionLimits limits, final EgressSessions egress) {
+    SessionRoster(
+            final SessionLimits limits,
+            final EgressSessions egress,
+            final LongPredicate isOperator) {
+        this.isOperator = isOperator;
         this.limits = limits;
         this.egress = egress;
     }
@@ -101,6 +107,7 @@ final class SessionRoster {
             session.use = use;
         }
         if (templateId == QueryStatusDecoder.TEMPLATE_ID
+                && isOperator.test(sessionId)
                 && egress.isLeader()
                 && egress.isOpen(sessionId)
                 && structure.check(message, offset, length) == StructureCheck.OK) {

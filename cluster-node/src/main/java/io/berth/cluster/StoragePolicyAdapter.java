@@ -99,26 +99,16 @@ final class StoragePolicyAdapter {
 
     /** Takes its own record out of a snapshot and hands on the rest. */
     SnapshotLoader before(final SnapshotLoader loader) {
-        return new SnapshotLoader() {
-            @Override
-            public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
-                if (is(SetStoragePolicyDecoder.TEMPLATE_ID, buffer, offset, length)) {
-                    storage.policy(read(buffer, offset));
-                } else {
-                    loader.onRecord(buffer, offset, length);
-                }
-            }
-
-            @Override
-            public boolean isDone() {
-                return loader.isDone();
-            }
-
-            @Override
-            public long logPosition() {
-                return loader.logPosition();
-            }
-        };
+        return new RecordsBefore(
+                (buffer, offset, length) -> {
+                    final boolean isPolicy =
+                            is(SetStoragePolicyDecoder.TEMPLATE_ID, buffer, offset, length);
+                    if (isPolicy) {
+                        storage.policy(read(buffer, offset));
+                    }
+                    return isPolicy;
+                },
+                loader);
     }
 
     private StoragePolicy read(final DirectBuffer buffer, final int offset) {

@@ -61,7 +61,10 @@ final class WorkerKeyCheck {
             proofs.put(key.keyId(), proof);
         }
         final String worker = keys.name();
-        final KeyFinding finding = certifier.find(worker, keys.nonce(), proofs);
+        final KeyFinding finding =
+                certifier.hasAgreed(sessionId)
+                        ? KeyFinding.SAME
+                        : certifier.find(worker, keys.nonce(), proofs);
         tell(worker, finding);
         answer.wrapAndApplyHeader(buffer, 0, header).nonce(keys.nonce()).finding(finding);
         // One that does not go is asked for again.

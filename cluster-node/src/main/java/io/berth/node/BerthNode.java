@@ -15,12 +15,14 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.aeron.security.Authenticator;
 import io.berth.cluster.NodeStorage;
 import io.berth.cluster.Outbox;
 import io.berth.cluster.PlacementCertifier;
 import io.berth.cluster.PlacementClusteredService;
 import io.berth.cluster.ServiceWindow;
 import io.berth.cluster.SessionLimits;
+import io.berth.config.BackgroundThread;
 import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
@@ -64,6 +66,7 @@ public final class BerthNode implements AutoCloseable {
     private StorageKeeper storageKeeper;
     private BackupKeeper backupKeeper;
     private KeyWatch keyWatch;
+    private AccessKeeper accessKeeper;
 
     private BerthNode(
             final Context ctx, final NodeRuntime runtime, final DriverDirectory driverDirectory) {
@@ -93,6 +96,7 @@ public final class BerthNode implements AutoCloseable {
         node.watchdog = ElectionWatchdog.startFor(context);
         node.storageKeeper = StorageKeeper.startFor(context);
         node.backupKeeper = BackupKeeper.startFor(context);
+        node.accessKeeper = AccessKeeper.startFor(context);
         node.keyWatch = KeyWatch.start(context.configuration().keys(), context.log());
         return node;
     }
@@ -107,7 +111,7 @@ public final class BerthNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(watchdog, storageKeeper, backupKeeper, keyWatch);
+        CloseHelper.quietCloseAll(watchdog, storageKeeper, backupKeeper, accessKeeper, keyWatch);
         runtime.close();
         driverDirectory.close();
     }
@@ -136,6 +140,7 @@ public final class BerthNode implements AutoCloseable {
         private final NodeStorage storage = new NodeStorage();
         private final SessionLimits sessionLimits;
         private NodeAccess access;
+        private IngressGuard guard;
         private boolean keepsStorage = true;
         private long snapshotPauseNs = TimeUnit.SECONDS.toNanos(30);
         private boolean concluded;
@@ -281,6 +286,7 @@ public final class BerthNode implements AutoCloseable {
             setupRepeater = new SetupRepeater(dev ? waits.node() : null);
             marksDir = configuration.aeronDir().resolve("marks").toFile();
             errorHandler = new NodeErrorHandler(log);
+            guard = new IngressGuard(access());
             version = new LoggedVersion(configuration.nodeDir());
             if (!FOLLOWS_LEVELS) {
                 log.accept(
@@ -343,7 +349,7 @@ public final class BerthNode implements AutoCloseable {
             if (System.getProperty(AUTHENTICATOR_SUPPLIER_PROP_NAME) == null) {
                 consensus
                         .maxConcurrentSessions(sessionLimits.most())
-                        .authenticatorSupplier(() -> new CallerLimit(sessionLimits));
+                        .authenticatorSupplier(this::authenticator);
             }
             return consensus
                     .clusterClock(
@@ -351,6 +357,19 @@ public final class BerthNode implements AutoCloseable {
                                     new NodeClock(), configuration.failover(), patience::onCycle))
                     .random(patience.nominations(nominationOrder()))
                     .errorHandler(truncation.errors(patience.errors(errorHandler)));
+        }
+
+        private Authenticator authenticator() {
+            return new SessionAuthenticator(
+                    configuration,
+                    access(),
+                    sessionLimits,
+                    guard,
+                    BackgroundThread.onDemand("berth-signatures"));
+        }
+
+        IngressGuard guard() {
+            return guard;
         }
 
         private void endLateCandidate() {
@@ -497,7 +516,8 @@ public final class BerthNode implements AutoCloseable {
                     this::keepEpoch,
                     version::featureLevel,
                     storage,
-                    sessionLimits);
+                    sessionLimits,
+                    access().view());
         }
 
         private void keepEpoch(final int epoch) {

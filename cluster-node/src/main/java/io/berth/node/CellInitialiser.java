@@ -1,12 +1,12 @@
 package io.berth.node;
 
-import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.berth.cluster.InitialiseCellMessage;
 import io.berth.cluster.ServiceCounters;
 import io.berth.config.BackgroundThread;
-import io.berth.transport.DriverSetup;
-import java.util.concurrent.TimeUnit;
+import io.berth.wire.Grant;
+import io.berth.wire.KeyOrder;
+import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -23,10 +23,12 @@ final class CellInitialiser implements AutoCloseable {
     private static final long ROLE_LEADER = 2;
 
     private final NodeConfiguration configuration;
+    private final NodeAccess access;
     private final BackgroundThread thread;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
 
-    private CellInitialiser(final NodeConfiguration configuration) {
+    private CellInitialiser(final NodeConfiguration configuration, final NodeAccess access) {
+        this.access = access;
         this.configuration = configuration;
         thread =
                 new BackgroundThread(
@@ -37,7 +39,7 @@ final class CellInitialiser implements AutoCloseable {
         if (!ctx.initialiseCell()) {
             return null;
         }
-        final CellInitialiser initialiser = new CellInitialiser(ctx.configuration());
+        final CellInitialiser initialiser = new CellInitialiser(ctx.configuration(), ctx.access());
         initialiser.thread.start();
         return initialiser;
     }
@@ -62,13 +64,15 @@ final class CellInitialiser implements AutoCloseable {
     private void initialise(final NodeOperations operations) {
         AeronCluster client = null;
         try {
-            client = AeronCluster.connect(clientContext());
-            final int length = InitialiseCellMessage.encode(buffer, 0, 1, configuration.cell());
+            client =
+                    NodeSession.connect(
+                            configuration,
+                            access.inForce().isRequired() ? access.identity() : null);
             long sinceSentMs = RESEND_MS;
             while (operations.counter(ServiceCounters.Kind.CELL_INITIALISED) != 1
                     && operations.role() == ROLE_LEADER
                     && !client.isClosed()) {
-                if (sinceSentMs >= RESEND_MS && client.offer(buffer, 0, length) > 0) {
+                if (sinceSentMs >= RESEND_MS && offer(client)) {
                     sinceSentMs = 0;
                 }
                 client.pollEgress();
@@ -86,21 +90,19 @@ final class CellInitialiser implements AutoCloseable {
         }
     }
 
-    private AeronCluster.Context clientContext() {
-        return new AeronCluster.Context()
-                .aeron(
-                        Aeron.connect(
-                                DriverSetup.newClientContext(configuration.aeronDir().toString())
-                                        .errorHandler(error -> {})))
-                .ownsAeronClient(true)
-                .ingressChannel("aeron:udp?term-length=64k")
-                .ingressEndpoints(MemberEndpoints.ingressEndpoints(configuration.members()))
-                .egressChannel(
-                        "aeron:udp?term-length=64k|endpoint="
-                                + MemberEndpoints.host(configuration.self().ingress())
-                                + ":0")
-                .messageTimeoutNs(TimeUnit.SECONDS.toNanos(3))
-                .errorHandler(error -> {});
+    /** The keys come first: a cell that is to begin with them is never open. */
+    private boolean offer(final AeronCluster client) {
+        final Grant operator = configuration.access().firstOperator();
+        if (operator != null) {
+            for (final KeyOrder order : List.of(KeyOrder.add(operator), KeyOrder.require(true))) {
+                if (client.offer(buffer, 0, order.write(buffer)) <= 0) {
+                    return false;
+                }
+            }
+        }
+        return client.offer(
+                        buffer, 0, InitialiseCellMessage.encode(buffer, 0, 1, configuration.cell()))
+                > 0;
     }
 
     @Override

@@ -31,6 +31,8 @@ final class ThreadedNodeRuntime implements NodeRuntime {
             archive = Archive.launch(ctx.archiveContext(null));
             warmUp();
             consensusModule = ConsensusModule.launch(ctx.consensusContext());
+            // The module holds no election before the service has started.
+            ctx.guard().install(consensusModule);
             container = ClusteredServiceContainer.launch(ctx.containerContext());
             initialiser = CellInitialiser.startFor(ctx);
         } catch (final Exception e) {

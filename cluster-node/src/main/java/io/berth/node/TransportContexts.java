@@ -23,7 +23,9 @@ final class TransportContexts {
         final NodeConfiguration configuration = ctx.configuration();
         final boolean dev = configuration.profile() == NodeProfile.DEV;
         final MediaDriver.Context driver =
-                DriverSetup.newContext(dev ? ctx.waits().node() : null)
+                DriverSetup.newContext(
+                                dev ? ctx.waits().node() : null,
+                                new MemberSources(configuration, ctx.log()))
                         .aeronDirectoryName(configuration.aeronDir().toString())
                         .warnIfDirectoryExists(false)
                         .threadingMode(dev ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)

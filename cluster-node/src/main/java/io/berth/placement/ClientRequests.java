@@ -111,6 +111,19 @@ public final class ClientRequests {
         }
     }
 
+    /** The clients of these sessions have lost their rights: each ends as by its goodbye. */
+    public record Expel(List<Long> sessionIds) implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(80, timestampNs);
+            for (int i = 0; i < sessionIds.size(); i++) {
+                final long sessionId = sessionIds.get(i);
+                digest.add(sessionId);
+                log.core.clientSessions.expel(sessionId);
+            }
+        }
+    }
+
     /** Asks for the id of a function. */
     public record ResolveFunction(long sessionId, long correlationId, String tenant, String name)
             implements IngressMessage {

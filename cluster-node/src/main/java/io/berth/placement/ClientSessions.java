@@ -249,6 +249,13 @@ final class ClientSessions {
         leave(client, SAID_GOODBYE);
     }
 
+    void expel(final long sessionId) {
+        final long peer = state.peers.get(sessionId);
+        if (peer != NONE && (peer & 1) == PlacementState.CLIENT) {
+            goodbye((int) (peer >> 1));
+        }
+    }
+
     /** Its id is of a former cell epoch: it owes nothing and is owed nothing (rule 2). */
     void letGo(final int client) {
         if (clients.get(client, ClientTable.LEAVING) == SAID_GOODBYE) {

@@ -65,6 +65,15 @@ public interface PlacementHeart {
     /** From now on takes notes of calls, which changes no decision. */
     CallJournal keepJournal();
 
+    /** Null where there is no such function. */
+    String tenantOfFunction(long functionId);
+
+    /** Null where no such invocation is open. */
+    String tenantOfInvocation(long invocationId);
+
+    /** Negative where there is no such worker, or it has no session. */
+    long sessionOfWorker(long workerId);
+
     /**
      * Writes everything; the sink gets whole records in order.
      *

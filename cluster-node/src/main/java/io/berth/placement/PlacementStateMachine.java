@@ -8,6 +8,8 @@ import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.CellTable;
+import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.StateDigest;
@@ -15,6 +17,8 @@ import io.berth.placement.state.StateInvariants;
 import io.berth.placement.state.StateSnapshotLoader;
 import io.berth.placement.state.StateSnapshotWriter;
 import io.berth.placement.state.StructuralDigest;
+import io.berth.placement.state.TenantTable;
+import io.berth.placement.state.WorkerTable;
 
 /**
  * The heart: decides by the log alone which sandbox on which worker runs each invocation. Pure and
@@ -127,6 +131,32 @@ public final class PlacementStateMachine implements PlacementCommands, Placement
     @Override
     public CallJournal keepJournal() {
         return new CallJournal(core);
+    }
+
+    @Override
+    public String tenantOfFunction(final long functionId) {
+        final int function = initialised() ? state.findFunction(functionId) : NONE;
+        return function == NONE ? null : tenantOf(function);
+    }
+
+    @Override
+    public String tenantOfInvocation(final long invocationId) {
+        final int invocation =
+                initialised() ? state.invocations.find(invocationId, cellEpoch()) : NONE;
+        return invocation == NONE
+                ? null
+                : tenantOf(state.invocations.get(invocation, InvocationTable.FUNCTION));
+    }
+
+    private String tenantOf(final int function) {
+        return state.tenants.get(
+                state.functions.get(function, FunctionTable.TENANT), TenantTable.NAME);
+    }
+
+    @Override
+    public long sessionOfWorker(final long workerId) {
+        final int worker = state.findWorker(workerId);
+        return worker == NONE ? NONE : state.workers.get(worker, WorkerTable.SESSION_ID);
     }
 
     PlacementState state() {

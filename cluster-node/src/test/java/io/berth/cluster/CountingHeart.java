@@ -274,4 +274,19 @@ public final class CountingHeart implements PlacementHeart {
     public CallJournal keepJournal() {
         return new PlacementStateMachine(null).keepJournal();
     }
+
+    @Override
+    public String tenantOfFunction(final long functionId) {
+        return null;
+    }
+
+    @Override
+    public String tenantOfInvocation(final long invocationId) {
+        return null;
+    }
+
+    @Override
+    public long sessionOfWorker(final long workerId) {
+        return -1;
+    }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class SessionRosterTest {
     private final SessionLimits limits = new SessionLimits(4);
     private final List<String> said = new ArrayList<>();
-    private final SessionRoster roster = new SessionRoster(limits, new Sessions());
+    private final SessionRoster roster = new SessionRoster(limits, new Sessions(), session -> true);
 
     @Test
     void shouldTellOperatorsWhoHoldsTheSessions() {

@@ -15,8 +15,10 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -27,6 +29,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     private final SocketWaiter waiter;
     private final ArrivalListener listener;
+    private final Predicate<InetAddress> sources;
     private final AtomicCounter bytesReceived;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
@@ -36,15 +39,18 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
 
     /**
      * @param waiter told of its sockets, null: nobody waits for them.
+     * @param sources what others send is dropped.
      */
     DrainingReceiveEndpoint(
             final UdpChannel udpChannel,
             final DataPacketDispatcher dispatcher,
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context,
-            final SocketWaiter waiter) {
+            final SocketWaiter waiter,
+            final Predicate<InetAddress> sources) {
         super(udpChannel, dispatcher, statusIndicator, context);
         this.waiter = waiter;
+        this.sources = sources;
         listener = waiter == null ? null : waiter.listener();
         bytesReceived = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
     }
@@ -96,6 +102,9 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int length,
             final InetSocketAddress srcAddress,
             final int transportIndex) {
+        if (!sources.test(srcAddress.getAddress())) {
+            return drain(buffer, transportIndex);
+        }
         tellOfData(header, length);
         return super.onDataPacket(header, buffer, length, srcAddress, transportIndex)
                 + drain(buffer, transportIndex);
@@ -108,8 +117,10 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int length,
             final InetSocketAddress srcAddress,
             final int transportIndex) {
-        tellOfStream();
-        super.onSetupMessage(header, buffer, length, srcAddress, transportIndex);
+        if (sources.test(srcAddress.getAddress())) {
+            tellOfStream();
+            super.onSetupMessage(header, buffer, length, srcAddress, transportIndex);
+        }
         drain(buffer, transportIndex);
     }
 
@@ -120,7 +131,9 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int length,
             final InetSocketAddress srcAddress,
             final int transportIndex) {
-        super.onRttMeasurement(header, buffer, length, srcAddress, transportIndex);
+        if (sources.test(srcAddress.getAddress())) {
+            super.onRttMeasurement(header, buffer, length, srcAddress, transportIndex);
+        }
         drain(buffer, transportIndex);
     }
 
@@ -151,7 +164,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             }
             final int length = bytes.position();
             bytesReceived.getAndAddRelease(length); // the driver counts the first one
-            if (isValidFrame(buffer, length)) {
+            if (isValidFrame(buffer, length) && sources.test(source.getAddress())) {
                 receiveHook(buffer, length, source);
                 received += dispatch(buffer, length, source, transportIndex);
             }

@@ -85,6 +85,12 @@ public final class DriverSetup {
      * @param waiter with which that thread waits when it has nothing to do; null: it polls.
      */
     public static MediaDriver.Context newContext(final SocketWaiter waiter) {
+        return newContext(waiter, SourceFilter.NONE);
+    }
+
+    /** As {@link #newContext(SocketWaiter)}, for a driver that does not hear everybody. */
+    public static MediaDriver.Context newContext(
+            final SocketWaiter waiter, final SourceFilter sources) {
         askForAllSocketsAtOnce();
         final MediaDriver.Context driver =
                 new MediaDriver.Context().epochClock(ProcessClock.INSTANCE);
@@ -92,7 +98,12 @@ public final class DriverSetup {
             driver.receiveChannelEndpointSupplier(
                     (channel, dispatcher, status, context) ->
                             new DrainingReceiveEndpoint(
-                                    channel, dispatcher, status, context, waiter));
+                                    channel,
+                                    dispatcher,
+                                    status,
+                                    context,
+                                    waiter,
+                                    sources.of(channel)));
         } else if (waiter != null) {
             waiter.blind();
         }

@@ -235,7 +235,7 @@ class DriverSetupTest {
                 final DataPacketDispatcher dispatcher,
                 final AtomicCounter status,
                 final MediaDriver.Context context) {
-            super(channel, dispatcher, status, context, waiter);
+            super(channel, dispatcher, status, context, waiter, source -> true);
         }
 
         @Override

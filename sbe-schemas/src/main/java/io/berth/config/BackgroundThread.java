@@ -1,6 +1,9 @@
 package io.berth.config;
 
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** A daemon thread that works until it is closed. */
@@ -17,6 +20,17 @@ public final class BackgroundThread implements AutoCloseable {
         this.endLimitMs = endLimitMs;
         thread = new Thread(work, name);
         thread.setDaemon(true);
+    }
+
+    /** Runs tasks in turn on a daemon thread that is there only while there are some. */
+    public static Executor onDemand(final String name) {
+        return new ThreadPoolExecutor(
+                0,
+                1,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                work -> new BackgroundThread(name, 0, work).thread);
     }
 
     /** Begins the work. */

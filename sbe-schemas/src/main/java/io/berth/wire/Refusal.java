@@ -15,7 +15,7 @@ public enum Refusal {
     public String advice(final PublicKey key) {
         return switch (this) {
             case NO_KEY ->
-                    "the cell requires a key: name its file with BERTH_KEY (a worker: berth.worker.key),"
+                    "the cell requires a key: name its file with --key or BERTH_KEY (a worker: berth.worker.key),"
                             + " or make one with 'berth keys make' and have an operator add it";
             case UNKNOWN_KEY ->
                     "the cell does not know this key: an operator lets it in with 'berth keys add NAME "

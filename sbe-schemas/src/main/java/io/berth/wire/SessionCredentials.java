@@ -2,6 +2,7 @@ package io.berth.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.UUID;
 
@@ -117,6 +118,11 @@ public final class SessionCredentials {
                         .putLong(ticket.getMostSignificantBits())
                         .putLong(ticket.getLeastSignificantBits())
                         .array());
+    }
+
+    /** A stream id for the answers of a session that no stranger can guess and publish to. */
+    public static int newAnswerStream() {
+        return new SecureRandom().nextInt(1 << 16, Integer.MAX_VALUE);
     }
 
     private static byte[] join(final byte[] first, final byte[] second) {

@@ -3,6 +3,7 @@ package io.berth.worker;
 import io.aeron.Aeron;
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.ClusterLinkContext;
+import io.berth.client.transport.Login;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.worker.history.History;
 import io.berth.worker.protocol.HaltReason;
@@ -106,13 +107,15 @@ public final class WorkerAgent implements Agent {
         final RepeatsLeftOut balancerLog = new RepeatsLeftOut(log);
         name = context.settings().name();
         transport = new WorkerTransport(clock, reason -> haltReason = reason, balancerLog::accept);
+        final KeyVerifier verifier = new KeyVerifier(context.keys(), name);
+        final Login login = new Login(false, context::identity);
         final SecureRandom random = new SecureRandom();
         protocol =
                 new WorkerProtocol(
                         context.settings(),
                         transport,
                         sandboxes,
-                        new KeyVerifier(context.keys(), context.settings().name()),
+                        verifier,
                         random::nextLong,
                         history == History.NONE
                                 ? WorkerObserver.NONE
@@ -124,14 +127,17 @@ public final class WorkerAgent implements Agent {
                 new KeyIntroduction(
                         new BalancerAdapter(protocol),
                         context.keys(),
-                        context.settings().name(),
-                        balancerLog::accept);
+                        name,
+                        balancerLog::accept,
+                        login::identity,
+                        verifier);
         link =
                 new ClusterLink(
                         new ClusterLinkContext()
                                 .aeron(aeron)
                                 .ingressEndpoints(context.ingressEndpoints())
                                 .egressAddress(context.endpoint().home())
+                                .credentialsSupplier(login)
                                 .pausesNs(context.pausesNs())
                                 .hastyAttemptNs(HASTY_ATTEMPT_NS)
                                 .errorHandler(balancerLog),

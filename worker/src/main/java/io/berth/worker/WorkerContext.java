@@ -6,6 +6,7 @@ import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
 import io.berth.metrics.HttpAddress;
 import io.berth.transport.DriverDirectory;
+import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import io.berth.wire.LabelText;
 import io.berth.worker.protocol.WorkerSettings;
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
  * @param ingressEndpoints {@code 0=host:port,1=host:port,…}.
  * @param aeronDir directory of the embedded media driver.
  * @param codeDir against which relative paths of jars count.
+ * @param pairFile with the key pair of the worker, null: it has shared keys alone.
  * @param minShmBytes space that must be free where the media driver's directory is; negative: what
  *     it takes until the first call.
  * @param spins whether the worker's thread never waits.
@@ -43,6 +45,7 @@ public record WorkerContext(
         Path aeronDir,
         Path codeDir,
         KeyFile keys,
+        Path pairFile,
         long minShmBytes,
         boolean spins,
         long pausesNs,
@@ -50,6 +53,7 @@ public record WorkerContext(
         InetSocketAddress httpAddress,
         Path historyDir,
         Path functionLogDir) {
+    private static final String PAIR = "berth.worker.key";
     private static final long US = 1_000L;
     private static final long SECOND = 1_000_000_000L;
     private static final long MB = 1L << 20;
@@ -99,6 +103,7 @@ public record WorkerContext(
                                 path(properties, "berth.aeron.dir", defaultAeronDir(name))),
                         codeDir(properties),
                         keys(properties, name),
+                        properties.path(PAIR),
                         properties.size("berth.shm.min", -1, MB, 65_536 * MB),
                         properties.durationNs("berth.worker.idle.park", 200 * US, 0, 10_000 * US)
                                 == 0,
@@ -113,13 +118,24 @@ public record WorkerContext(
                         path(properties, "berth.worker.function.log.dir", Path.of("functions")));
         properties.refuseUnknown("berth.");
         context.requireDriverApart(properties);
+        try {
+            context.identity();
+        } catch (final IllegalArgumentException problem) {
+            throw new ConfigurationException(PAIR + ": " + problem.getMessage());
+        }
         return context;
+    }
+
+    /** As its file has it now; null: the worker has no pair. */
+    Identity identity() {
+        return pairFile == null ? null : Identity.load(pairFile);
     }
 
     private void requireDriverApart(final ProcessProperties properties) {
         final Map<String, Path> lasting = new LinkedHashMap<>();
         for (final String key :
                 List.of(
+                        PAIR,
                         "berth.keys.file",
                         "berth.worker.code.dir",
                         "berth.worker.function.log.dir",
@@ -234,8 +250,13 @@ public record WorkerContext(
     }
 
     private static KeyFile keys(final ProcessProperties properties, final String name) {
+        if (properties.path(PAIR) != null && properties.path("berth.keys.file") == null) {
+            return KeyFile.of(List.of());
+        }
         final Path file =
-                properties.requiredPath("berth.keys.file", "file with the keys of this worker");
+                properties.requiredPath(
+                        "berth.keys.file",
+                        "file with the keys of this worker, unless it has " + PAIR);
         final KeyFile keys;
         try {
             keys = KeyFile.load(file);

@@ -76,7 +76,7 @@ final class CallCompleter {
         }
     }
 
-    private static void fill(
+    private void fill(
             final long nowNs, final Call call, final ClientEnd end, final EndReason reason) {
         final CallOutcome outcome = call.outcome;
         outcome.callId = call.callId;
@@ -85,6 +85,9 @@ final class CallCompleter {
         outcome.reason = reason;
         outcome.functionId = call.functionId;
         outcome.endedNs = nowNs;
+        if (reason == EndReason.NOT_ALLOWED) {
+            outcome.rejection.problem = core.session.notAllowed();
+        }
     }
 
     /**

@@ -313,6 +313,18 @@ public final class ClientProtocol {
         }
     }
 
+    /** The cell gives no session for this key: calls end NOT_ALLOWED until it does. */
+    public void onRefused(final long nowNs, final String advice) {
+        core.session.unconnected = EndReason.NOT_ALLOWED;
+        core.session.advice = advice;
+        queue.endWaiting(nowNs, EndReason.NOT_ALLOWED);
+    }
+
+    /** Why no call at all is allowed; empty: that is not so. */
+    public String notAllowed() {
+        return core.session.notAllowed();
+    }
+
     /**
      * The session is gone. Open requests stand: payloads go on, and a session in time takes them
      * over (rule 16).
@@ -530,7 +542,8 @@ public final class ClientProtocol {
         if (core.session.state == ClientSession.State.REFUSED) {
             return core.session.refusal;
         }
-        if (core.session.clientId == 0 && core.session.unconnected != EndReason.NONE) {
+        if (core.session.unconnected == EndReason.NOT_ALLOWED
+                || core.session.clientId == 0 && core.session.unconnected != EndReason.NONE) {
             return core.session.unconnected;
         }
         if (request.payloadLength() > MAX_PAYLOAD_LENGTH) {

@@ -43,6 +43,9 @@ final class ClientSession {
     /** Why there is no session, where that is known. */
     EndReason unconnected = EndReason.NONE;
 
+    /** What to do where that is NOT_ALLOWED. */
+    String advice = "";
+
     private long helloAtNs = Alarm.NEVER;
     private long helloDelayNs;
     long resyncAtNs = Alarm.NEVER;
@@ -87,6 +90,13 @@ final class ClientSession {
         return !isReady()
                 || unansweredSinceNs != Alarm.NEVER
                         && nowNs - unansweredSinceNs >= core.settings.resendNs();
+    }
+
+    String notAllowed() {
+        if (state == State.REFUSED && refusal == EndReason.NOT_ALLOWED) {
+            return "the key of a worker calls no functions: use that of a caller";
+        }
+        return unconnected == EndReason.NOT_ALLOWED ? advice : "";
     }
 
     void onConnected(final long nowNs, final long newSessionId) {

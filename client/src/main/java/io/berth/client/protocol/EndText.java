@@ -19,7 +19,15 @@ public final class EndText {
             final Rejection rejection) {
         final StringBuilder line = new StringBuilder();
         line.append(end).append('(').append(reason).append(')');
-        if (end == ClientEnd.NOT_RUN && rejection.reason() != EndReason.NONE) {
+        if (reason == EndReason.NOT_ALLOWED) {
+            add(
+                    line,
+                    rejection.problem().isEmpty()
+                            ? "this key is not for the tenant of "
+                                    + function
+                                    + ": an operator changes that with 'berth keys add'"
+                            : rejection.problem());
+        } else if (end == ClientEnd.NOT_RUN && rejection.reason() != EndReason.NONE) {
             if (reason == rejection.reason()) {
                 addRejection(line, function, rejection);
             } else if (reason == EndReason.DEADLINE) {

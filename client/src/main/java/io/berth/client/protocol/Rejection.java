@@ -86,7 +86,8 @@ public final class Rejection {
     }
 
     /**
-     * @return with START_FAILED: why the last start failed, as its worker said it; else empty.
+     * @return with START_FAILED: why the last start failed, as its worker said it; where a call is
+     *     NOT_ALLOWED for want of a session: what to do; else empty.
      */
     public String problem() {
         return problem;

@@ -11,6 +11,7 @@ import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.schemas.protocol.PeerVersionEncoder;
+import io.berth.wire.SessionCredentials;
 import io.berth.wire.SplitMix;
 import io.berth.wire.StructureCheck;
 import java.util.concurrent.TimeUnit;
@@ -71,6 +72,12 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     private final DirectBuffer version = version();
     private boolean hasSaidVersion;
 
+    /** Hears nothing where the owner has credentials of another kind. */
+    private final Login login;
+
+    private DirectBuffer resumption;
+    private boolean owesResumption;
+
     /**
      * @param context is concluded here.
      */
@@ -78,6 +85,8 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         this.ctx = context.conclude();
         this.endpoints = ctx.ingressEndpoints();
         this.handler = handler;
+        this.login =
+                ctx.credentialsSupplier() instanceof Login own ? own : new Login(false, () -> null);
         this.conductor = ctx.aeron().conductorAgentInvoker();
         this.isDriverOfThisThread = ctx.aeron().context().driverAgentInvoker() != null;
     }
@@ -132,8 +141,14 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
 
     /** Each leader is told first what this peer reads; a released one counts it and goes on. */
     private boolean sayVersion() {
-        hasSaidVersion = cluster.offer(version, 0, version.capacity()) > 0;
+        hasSaidVersion = resume() && cluster.offer(version, 0, version.capacity()) > 0;
         return hasSaidVersion;
+    }
+
+    /** Until it has the ticket, a new leader drops all of a session with a key, keep-alives too. */
+    private boolean resume() {
+        owesResumption = owesResumption && cluster.offer(resumption, 0, resumption.capacity()) <= 0;
+        return !owesResumption;
     }
 
     private static DirectBuffer version() {
@@ -249,6 +264,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
             work = cluster.pollEgress();
             if (cluster != null
                     && !cluster.isClosed()
+                    && resume()
                     && nowNs - lastSentNs > ctx.keepAliveIntervalNs()) {
                 // Tried once an interval: while leaders change there is nobody to hear it.
                 lastSentNs = nowNs;
@@ -315,6 +331,8 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         retryDelayNs = FIRST_RETRY_NS;
         lastSentNs = nowNs;
         sessions++;
+        resumption = login.resumption();
+        owesResumption = false;
         hasSaidVersion = false;
         handler.onConnected(nowNs, cluster.clusterSessionId(), cluster.leadershipTermId());
         return 1;
@@ -332,6 +350,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     }
 
     private void startConnect() {
+        login.onAttempt();
         connectingSinceNs = nowNs;
         try {
             connecting =
@@ -349,6 +368,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
                                                     + ctx.egressAddress()
                                                     + ":0|term-length="
                                                     + ctx.termLength())
+                                    .egressStreamId(SessionCredentials.newAnswerStream())
                                     .messageTimeoutNs(OPEN_LIMIT_NS + ctx.messageTimeoutNs())
                                     .newLeaderTimeoutNs(ctx.newLeaderTimeoutNs())
                                     .credentialsSupplier(ctx.credentialsSupplier())
@@ -370,9 +390,10 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
 
     private void failed(final RuntimeException ex) {
         failedAttempts++;
-        lastFailure = String.valueOf(ex.getMessage());
-        sessionsTaken = isForWantOfSessions();
-        if (!sessionsTaken) {
+        final String refusal = login.refusal();
+        lastFailure = refusal.isEmpty() ? String.valueOf(ex.getMessage()) : refusal;
+        sessionsTaken = lastFailure.contains(SESSION_LIMIT) || login.isTurnedAway();
+        if (!sessionsTaken && refusal.isEmpty()) {
             unansweredAttempts++;
         }
         CloseHelper.quietClose(connecting);
@@ -383,16 +404,14 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
                 cluster == null
                         ? Math.min(2 * retryDelayNs, LONGEST_RETRY_NS)
                         : LONGEST_SEEK_RETRY_NS;
-        ctx.errorHandler().onError(ex);
+        if (refusal.isEmpty()) {
+            ctx.errorHandler().onError(ex);
+        } else if (cluster == null) {
+            handler.onRefused(nowNs, refusal);
+        }
         if (cluster == null && sessionsTaken) {
             handler.onSessionLimit(nowNs);
         }
-    }
-
-    private boolean isForWantOfSessions() {
-        return lastFailure.contains(SESSION_LIMIT)
-                || ctx.credentialsSupplier() instanceof CallerCredentials credentials
-                        && credentials.isTurnedAway();
     }
 
     private void disconnect() {
@@ -436,6 +455,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
                 final int leaderMemberId,
                 final String ingressEndpoints) {
             hasSaidVersion = false;
+            owesResumption = resumption != null;
             handler.onNewLeader(nowNs, leadershipTermId);
         }
     }

@@ -16,6 +16,14 @@ public interface ClusterLinkHandler {
      */
     default void onSessionLimit(final long nowNs) {}
 
+    /**
+     * There is no session for this key, or without one. Told at each attempt; others follow by
+     * themselves.
+     *
+     * @param advice one line that says what to do.
+     */
+    default void onRefused(final long nowNs, final String advice) {}
+
     /** The session goes on with another leader. */
     void onNewLeader(long nowNs, long leadershipTermId);
 

@@ -2,6 +2,7 @@ package io.berth.ops.cell;
 
 import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
+import io.berth.client.AdminKeys;
 import io.berth.client.AdminReply;
 import io.berth.client.CallId;
 import io.berth.client.CellEpochInfo;
@@ -23,6 +24,7 @@ import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
+import io.berth.wire.KeyOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -218,6 +220,21 @@ public class AdminSession implements AutoCloseable {
         }
         check(what, reply);
         return true;
+    }
+
+    /** Who may do what. */
+    public AdminKeys.Listing listKeys() {
+        return asking("list keys", () -> client.keys().list());
+    }
+
+    /** Changes who may do what. */
+    public void changeKeys(final KeyOrder order) {
+        asking(
+                "change keys",
+                () -> {
+                    client.keys().change(order);
+                    return order;
+                });
     }
 
     /** The counts of the state. */

@@ -10,6 +10,7 @@ import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.ops.CheckFailed;
+import io.berth.ops.UserError;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -116,7 +117,10 @@ public final class InvokeTool {
                                         outcome ->
                                                 answer.set(
                                                         answerOf(outcome, tenant + "/" + name))))) {
-            if (!client.workUntil(client::isReady, connectTimeout.toNanos())) {
+            if (!client.workUntil(
+                            () -> client.isReady() || !client.refusal().isEmpty(),
+                            connectTimeout.toNanos())
+                    || !client.isReady()) {
                 throw new CheckFailed(notReady(client, ingress, connectTimeout));
             }
             final InvokeRequest request =
@@ -131,6 +135,8 @@ public final class InvokeTool {
                     () -> answer.get() != null, deadline.plus(AFTER_DEADLINE).toNanos())) {
                 throw new CheckFailed("the call has no end although its deadline has passed");
             }
+        } catch (final IllegalArgumentException ex) {
+            throw new UserError(ex.getMessage(), ex);
         }
         return answer.get();
     }
@@ -138,6 +144,9 @@ public final class InvokeTool {
     /** Why a client has no session after the time to connect. */
     public static String notReady(
             final InvokeClient client, final String ingress, final Duration connectTimeout) {
+        if (!client.refusal().isEmpty()) {
+            return client.refusal();
+        }
         return client.isTurnedAway()
                 ? "the cell has no session left for callers: 'berth cluster status' says who holds"
                         + " them, berth.sessions.max on the nodes how many there are"

@@ -33,6 +33,11 @@ public final class ClusterStarter {
      * all workers are registered. @return the node that leads.
      */
     public int start() {
+        return start(cell -> {});
+    }
+
+    /** As {@link #start()}, with something to do in the cell before the workers start. */
+    public int start(final Consumer<AdminSession> beforeWorkers) {
         progress.accept(missing(cluster.nodes(), "nodes") + " in " + cluster.directory());
         cluster.startNodes();
         final int leader = cluster.awaitLeader(LEADER_LIMIT);
@@ -41,6 +46,7 @@ public final class ClusterStarter {
             if (!Await.until(LEADER_LIMIT, () -> cell.status().initialised())) {
                 throw new CheckFailed("the nodes do not set up the cell");
             }
+            beforeWorkers.accept(cell);
         }
         startWorkers(Duration.ZERO);
         return leader;

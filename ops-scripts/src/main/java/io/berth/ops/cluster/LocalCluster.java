@@ -304,6 +304,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
 
     /** Starts every node that does not run; returns at once. */
     public void startNodes() {
+        new LocalKeys(this).link();
         nodes.stream().filter(node -> !node.isRunning()).forEach(this::start);
     }
 
@@ -449,6 +450,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         end(clients.stream().filter(which).toList());
         end(workers.stream().filter(which).toList());
         end(nodes.stream().filter(which).toList());
+        new LocalKeys(this).unlink();
         processes()
                 .filter(which)
                 .filter(process -> !process.isRunning())

@@ -4,6 +4,7 @@ import io.berth.ops.CheckFailed;
 import io.berth.ops.cluster.ClusterStarter;
 import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.cluster.LocalKeys;
 import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.cluster.Supervisor;
 import java.nio.file.Path;
@@ -81,6 +82,12 @@ public final class ClusterStartCommand extends ReportingCommand {
     private boolean history;
 
     @Option(
+            names = "--require-keys",
+            description =
+                    "No session without a key, until 'berth keys require --undo'. Your commands and programs find theirs, DIR/keys/operator.key.")
+    private boolean requireKeys;
+
+    @Option(
             names = "--supervise",
             description = {
                 "Stay in the foreground and start nodes and workers again that end by themselves; Ctrl-C stops the "
@@ -95,7 +102,9 @@ public final class ClusterStartCommand extends ReportingCommand {
         final long startNs = System.nanoTime();
         final int leader;
         try (Cleanup cleanup = new Cleanup("berth-stop-cluster", cluster::closeOwn)) {
-            leader = new ClusterStarter(cluster, out::println).start();
+            leader =
+                    new ClusterStarter(cluster, out::println)
+                            .start(cell -> new LocalKeys(cluster).setUp(cell, requireKeys));
             cleanup.keep();
         }
         final long startMs = (System.nanoTime() - startNs) / 1_000_000;

@@ -1,6 +1,8 @@
 package io.berth.ops.command;
 
 import io.berth.client.transport.KeyFinder;
+import io.berth.node.NodeAccess;
+import io.berth.node.NodeConfiguration;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.ClusterNodes;
@@ -76,6 +78,12 @@ public final class ConnectOptions {
         Checks.check(
                 cell == null, "--cell is not taken by a command that makes load: give --ingress");
         isTypedOnly = true;
+    }
+
+    /** Takes cell and key from the settings of a node, whatever else says which. */
+    void asNode(final NodeConfiguration node) {
+        address = CellAddress.of(node.ingress(), "--config");
+        key = node.nodeDir().resolve(NodeAccess.KEY_FILE);
     }
 
     /** Whether the command line says which cell. */

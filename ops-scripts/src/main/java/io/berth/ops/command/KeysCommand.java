@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.ops.Subcommands;
 import io.berth.ops.UserError;
 import io.berth.ops.cluster.KeyFiles;
 import java.nio.file.Path;
@@ -11,16 +12,26 @@ import picocli.CommandLine.Parameters;
 /** {@code berth keys}. */
 @Command(
         name = "keys",
+        synopsisSubcommandLabel = "| COMMAND",
         description = {
-            "Makes the key with which the nodes certify to a worker what it is to run.",
-            "Adds it to DIR/nodes.keys, which every node gets, and to DIR/WORKER.keys, which that worker alone gets. A worker "
-                    + "that has a key gets a newer one beside it."
+            "Makes key pairs, and says who may do what in a cell.",
+            "With names of workers in place of a command it makes shared keys, for workers without a pair: in DIR/nodes.keys, which every node "
+                    + "gets, and in DIR/WORKER.keys, which that worker alone gets. A worker that has a key gets a newer one beside it."
         })
+@Subcommands({
+    KeyPairCommands.MakeCommand.class,
+    KeyPairCommands.AddCommand.class,
+    KeyPairCommands.ListCommand.class,
+    KeyPairCommands.RotateCommand.class,
+    KeyPairCommands.WithdrawCommand.class,
+    KeyPairCommands.RequireCommand.class
+})
 public final class KeysCommand extends WritingCommand {
     @Parameters(
-            arity = "1..*",
+            arity = "0..*",
             paramLabel = "WORKER",
-            description = "Name of a worker, as its berth.worker.name has it.")
+            description =
+                    "Name of a worker, as its berth.worker.name has it; after -- where it is that of a command.")
     private List<String> workers;
 
     @Option(
@@ -33,6 +44,8 @@ public final class KeysCommand extends WritingCommand {
 
     @Override
     public void run() {
+        Checks.check(workers != null, "name a command or workers: see 'berth keys --help'");
+
         for (final String worker : workers) {
             try {
                 final long id = KeyFiles.add(directory, worker);

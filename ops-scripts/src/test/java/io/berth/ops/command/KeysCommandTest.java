@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.ops.BerthCommand;
+import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -59,5 +60,20 @@ class KeysCommandTest {
     @Test
     void shouldSayWhatIsWrongWithAName() {
         assertEquals("berth: worker name must not hold white space or #", keys(2, "a b").strip());
+    }
+
+    @Test
+    void shouldMakeAPairOnceAndPrintItsPublicKey() {
+        final Path file = directory.resolve("pair");
+        final String made = keys(0, "make", file.toString());
+        final String again = keys(0, "make", file.toString());
+        final String key = Identity.load(file).publicKey().toString();
+        assertTrue(made.strip().endsWith(key) && again.strip().endsWith(key), made + again);
+    }
+
+    @Test
+    void shouldTakeAWorkerThatIsNamedAsACommandAfterTwoDashes() {
+        keys(0, "--", "list");
+        assertNotNull(KeyFile.load(directory.resolve("list.keys")).key("list", 1));
     }
 }

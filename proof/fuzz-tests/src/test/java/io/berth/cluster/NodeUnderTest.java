@@ -1,10 +1,16 @@
 package io.berth.cluster;
 
 import io.berth.placement.PlacementCommands;
+import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
+import io.berth.wire.Grant;
 import io.berth.wire.KeyFile;
+import io.berth.wire.SessionCredentials;
+import java.util.List;
+import java.util.function.BiPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The way of an entry through a node, from the bytes of the log to the bytes of the answers,
@@ -41,6 +47,29 @@ public final class NodeUnderTest implements EgressSessions {
     /** The adapter that feeds a state machine made around {@link #output}. */
     public IngressAdapter ingress(final PlacementCommands commands) {
         return new IngressAdapter(commands, publisher, events);
+    }
+
+    /**
+     * What stands before a state machine, with a session for each key, numbered from 0. @return
+     * whether a message of a session passes.
+     */
+    public BiPredicate<Integer, byte[]> access(final PlacementHeart heart, final AccessView view) {
+        final AccessControl access =
+                new AccessControl(
+                        view, heart, publisher, new PlacementCertifier(KeyFile.of(List.of())));
+        final List<Grant> grants = view.list().grants();
+        for (int session = 0; session < grants.size(); session++) {
+            open(session);
+            access.onSessionOpen(
+                    session,
+                    new Principal(
+                                    grants.get(session).key(),
+                                    new byte[SessionCredentials.HASH_LENGTH],
+                                    Principal.NO_NODE)
+                            .encode());
+        }
+        return (session, message) ->
+                access.passes(1, session, new UnsafeBuffer(message), 0, message.length);
     }
 
     /** Opens a session if it is not. */

@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +128,10 @@ final class MessageCatalog {
 
     MessageType byId(final int templateId) {
         return typeById.get(templateId);
+    }
+
+    Collection<MessageType> all() {
+        return typeById.values();
     }
 
     MessageType byName(final String name) {

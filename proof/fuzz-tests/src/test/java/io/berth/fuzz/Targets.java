@@ -21,6 +21,7 @@ enum Targets {
             ConfigurationTarget::fuzzerTestOneInput,
             Seeds::configurations),
     KEY_FILE(KeyFileTarget.class, KeyFileTarget::fuzzerTestOneInput, Seeds::keyFiles),
+    ACCESS(AccessTarget.class, AccessTarget::fuzzerTestOneInput, AccessTarget::seeds),
     COMMAND_LINE(
             CommandLineTarget.class, CommandLineTarget::fuzzerTestOneInput, Seeds::commandLines);
 

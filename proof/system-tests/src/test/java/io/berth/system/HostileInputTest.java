@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.aeron.Publication;
+import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.driver.MediaDriver;
 import io.berth.client.InvocationResult;
 import io.berth.client.transport.PayloadChannels;
@@ -80,6 +81,7 @@ class HostileInputTest {
 
     private void sendToIngress(final Fleet fleet, final MediaDriver driver) {
         try (RawSession session = new RawSession(driver, fleet.cluster.ingress())) {
+            claimAHugeText(session);
             for (int i = 0; i < MESSAGES; i++) {
                 session.offer(
                         buffer,
@@ -87,6 +89,20 @@ class HostileInputTest {
                         garbage(7301, InvokeEncoder.BLOCK_LENGTH, InvokeEncoder.TEMPLATE_ID));
             }
         }
+    }
+
+    /** A request for a session whose first text is said to be larger than a node's heap. */
+    private void claimAHugeText(final RawSession raw) {
+        final int text =
+                new SessionConnectRequestEncoder()
+                        .wrapAndApplyHeader(
+                                buffer, 0, new io.aeron.cluster.codecs.MessageHeaderEncoder())
+                        .limit();
+        buffer.putInt(text, 1 << 30);
+        Fleet.await(
+                Duration.ofSeconds(20),
+                "ingress to take a message",
+                () -> raw.session.ingressPublication().offer(buffer, 0, text + Integer.BYTES) > 0);
     }
 
     private void sendToPayloadPort(final MediaDriver driver, final String endpoint) {

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.berth.client.transport.Login;
 import io.berth.ops.Await;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelEncoder;
@@ -22,6 +24,7 @@ import io.berth.schemas.protocol.WorkerEventsEncoder;
 import io.berth.schemas.protocol.WorkerHelloEncoder;
 import io.berth.schemas.protocol.WorkerPulseEncoder;
 import io.berth.schemas.protocol.WorkerReportEncoder;
+import io.berth.wire.Identity;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,15 +39,23 @@ final class RawSession implements AutoCloseable {
     private final UnsafeBuffer out = new UnsafeBuffer(new byte[2048]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final Deque<UnsafeBuffer> answers = new ArrayDeque<>();
-    private final AeronCluster session;
+    final AeronCluster session;
 
     RawSession(final MediaDriver driver, final String ingress) {
+        this(driver, ingress, null);
+    }
+
+    /**
+     * @param key null: none.
+     */
+    RawSession(final MediaDriver driver, final String ingress, final Identity key) {
         session =
                 AeronCluster.connect(
                         new AeronCluster.Context()
                                 .aeronDirectoryName(driver.aeronDirectoryName())
                                 .ingressChannel("aeron:udp?term-length=128k")
                                 .ingressEndpoints(ingress)
+                                .credentialsSupplier(new Login(false, () -> key))
                                 .egressChannel("aeron:udp?term-length=128k|endpoint=127.0.0.1:0")
                                 .messageTimeoutNs(LIMIT.toNanos())
                                 .egressListener(
@@ -226,6 +237,33 @@ final class RawSession implements AutoCloseable {
                 .sequence(sequence)
                 .requestSlot(slot);
         offer(cancel.encodedLength());
+    }
+
+    /** Says something and waits for the answer of this template. */
+    DirectBuffer ask(final Runnable question, final int templateId) {
+        question.run();
+        return await(templateId);
+    }
+
+    /** Sends a message under the id of another's session. */
+    void offerAs(final RawSession other, final DirectBuffer message, final int length) {
+        new SessionMessageHeaderEncoder()
+                .wrapAndApplyHeader(out, 0, new io.aeron.cluster.codecs.MessageHeaderEncoder())
+                .leadershipTermId(session.leadershipTermId())
+                .clusterSessionId(other.session.clusterSessionId());
+        Fleet.await(
+                LIMIT,
+                "ingress to take a message",
+                () ->
+                        session.ingressPublication()
+                                        .offer(
+                                                out,
+                                                0,
+                                                AeronCluster.SESSION_HEADER_LENGTH,
+                                                message,
+                                                0,
+                                                length)
+                                > 0);
     }
 
     private void offer(final int bodyLength) {

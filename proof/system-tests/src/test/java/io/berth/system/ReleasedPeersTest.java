@@ -2,7 +2,9 @@ package io.berth.system;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.cluster.LocalKeys;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,7 +26,15 @@ class ReleasedPeersTest {
                                 .workerMain(ReleasedProcess.class.getName()))) {
             fleet.createFunction("echo", Duration.ofSeconds(5));
             assertTrue(fleet.invoke("echo", Duration.ofMillis(1), DEADLINE).get().isOk());
-            callWithReleasedClient(fleet, "echo");
+            try (AdminSession operator = fleet.operator()) {
+                // As 'berth cluster start' does, without and with --require-keys.
+                new LocalKeys(fleet.cluster).setUp(operator, false);
+                callWithReleasedClient(fleet, "echo");
+                new LocalKeys(fleet.cluster).setUp(operator, true);
+            }
+            try (AdminSession found = fleet.operator()) {
+                assertTrue(found.listKeys().list().isRequired(), "a new program finds its key");
+            }
         }
     }
 

@@ -5,12 +5,18 @@ import io.berth.client.transport.MessageOffer;
 import io.berth.schemas.protocol.KeyFinding;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.NodeKeysDecoder;
 import io.berth.schemas.protocol.WorkerKeyAnswerDecoder;
 import io.berth.schemas.protocol.WorkerKeysEncoder;
+import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import io.berth.wire.PlacementMac;
+import io.berth.wire.PublicKey;
+import io.berth.wire.Refusal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -39,12 +45,15 @@ public final class KeyIntroduction implements ClusterLinkHandler {
     private final WorkerKeysEncoder message = new WorkerKeysEncoder();
     private final MessageHeaderDecoder received = new MessageHeaderDecoder();
     private final WorkerKeyAnswerDecoder answer = new WorkerKeyAnswerDecoder();
+    private final Supplier<Identity> pair;
+    private final KeyVerifier verifier;
     private MessageOffer link;
     private Runnable reconnect;
 
     private boolean isConnected;
     private boolean isIntroduced;
     private boolean isRefused;
+    private boolean isAnswered;
     private long sessionId;
     private long term;
     private long answeredTerm = -1;
@@ -55,16 +64,22 @@ public final class KeyIntroduction implements ClusterLinkHandler {
      * @param next hears of a session once the leader has found the key to be the same.
      * @param refusals told a line each time that the leader has another one, or none, and when that
      *     is over.
+     * @param pair with which the session was asked for; gives null where the worker has none.
+     * @param verifier is told the keys of the nodes.
      */
     public KeyIntroduction(
             final ClusterLinkHandler next,
             final KeyFile keys,
             final String workerName,
-            final Consumer<String> refusals) {
+            final Consumer<String> refusals,
+            final Supplier<Identity> pair,
+            final KeyVerifier verifier) {
         this.next = next;
         this.keys = keys;
         this.workerName = workerName;
         this.refusals = refusals;
+        this.pair = pair;
+        this.verifier = verifier;
     }
 
     /**
@@ -91,7 +106,9 @@ public final class KeyIntroduction implements ClusterLinkHandler {
         if (!isUnderWay() || nowNs - nextSendNs < 0) {
             return 0;
         }
-        if (unanswered >= MAX_UNANSWERED && answeredTerm != term) {
+        if (isRefused && pair.get() != null && isAnswered) {
+            reconnect.run(); // only a new session shows a key that was added meanwhile
+        } else if (unanswered >= MAX_UNANSWERED && answeredTerm != term) {
             introduced(nowNs);
         } else if (link.offer(buffer, 0, encode())) {
             unanswered++;
@@ -134,6 +151,7 @@ public final class KeyIntroduction implements ClusterLinkHandler {
     private void ask(final long nowNs, final long leadershipTermId) {
         term = leadershipTermId;
         unanswered = 0;
+        isAnswered = false;
         nextSendNs = nowNs;
     }
 
@@ -153,6 +171,15 @@ public final class KeyIntroduction implements ClusterLinkHandler {
     }
 
     @Override
+    public void onRefused(final long nowNs, final String advice) {
+        isRefused = true;
+        refusals.accept(
+                "refused: "
+                        + advice.replace("add NAME", "add " + workerName)
+                                .replace("--role ROLE", "--role worker"));
+    }
+
+    @Override
     public void onNewLeader(final long nowNs, final long leadershipTermId) {
         if (isIntroduced) {
             next.onNewLeader(nowNs, leadershipTermId);
@@ -168,6 +195,10 @@ public final class KeyIntroduction implements ClusterLinkHandler {
             final DirectBuffer from,
             final int offset,
             final int length) {
+        if (templateId == NodeKeysDecoder.TEMPLATE_ID) {
+            agree(new NodeKeysDecoder().wrapAndApplyHeader(from, offset, received));
+            return;
+        }
         if (templateId != WorkerKeyAnswerDecoder.TEMPLATE_ID) {
             next.onMessage(nowNs, templateId, from, offset, length);
             return;
@@ -175,7 +206,20 @@ public final class KeyIntroduction implements ClusterLinkHandler {
         answer.wrapAndApplyHeader(from, offset, received);
         if (answer.nonce() == sessionId && isConnected) {
             answeredTerm = term;
+            isAnswered = true;
             onFinding(nowNs, answer.finding());
+        }
+    }
+
+    private void agree(final NodeKeysDecoder told) {
+        try {
+            final List<PublicKey> nodes = new ArrayList<>();
+            told.nodes().forEach(node -> nodes.add(PublicKey.parse(node.key())));
+            if (pair.get() != null) {
+                verifier.agree(pair.get(), nodes);
+            }
+        } catch (final IllegalArgumentException problem) {
+            refusals.accept("the key of a node can't be used: " + problem.getMessage());
         }
     }
 
@@ -191,10 +235,14 @@ public final class KeyIntroduction implements ClusterLinkHandler {
             return;
         }
         isRefused = true;
-        refusals.accept(
-                finding == KeyFinding.MISSING
-                        ? "refused: berth.keys.file of the nodes has no key for this worker"
-                        : "refused: berth.keys.file of the nodes has another key for this worker");
+        if (finding == KeyFinding.MISSING && pair.get() != null) {
+            onRefused(nowNs, Refusal.UNKNOWN_KEY.advice(pair.get().publicKey()));
+        } else {
+            refusals.accept(
+                    finding == KeyFinding.MISSING
+                            ? "refused: berth.keys.file of the nodes has no key for this worker"
+                            : "refused: berth.keys.file of the nodes has another key for this worker");
+        }
         if (isIntroduced) {
             reconnect.run(); // the answer came too late
         } else {

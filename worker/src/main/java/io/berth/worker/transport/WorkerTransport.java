@@ -91,6 +91,12 @@ public final class WorkerTransport implements WorkerOutput {
 
     @Override
     public void helloRejected(final RejectReason reason) {
+        if (reason == RejectReason.NOT_ALLOWED) {
+            refusals.accept(
+                    "refused: berth.worker.key was not added with --role worker under the name in"
+                            + " berth.worker.name: see 'berth keys list'");
+            return;
+        }
         refusals.accept(
                 reason == RejectReason.WORKER_ID_IN_USE
                         ? "refused as WORKER_ID_IN_USE: another worker has this name, or had it"

@@ -23,7 +23,9 @@ class KeyIntroductionTest {
                     new Protocol(),
                     KeyFile.of(List.of(KeyFile.Entry.random("w", 1))),
                     "w",
-                    said::add);
+                    said::add,
+                    () -> null,
+                    null);
 
     @BeforeEach
     void connect() {

@@ -1,0 +1,85 @@
+package io.berth.client;
+
+import io.berth.schemas.protocol.KeyPageDecoder;
+import io.berth.schemas.protocol.KeysChangedDecoder;
+import io.berth.schemas.protocol.ListKeysEncoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.wire.AccessList;
+import io.berth.wire.KeyOrder;
+import io.berth.wire.KeyPages;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The keys of a cell, through an {@link AdminClient} and on its thread. What is refused throws an
+ * {@link AdminException}.
+ */
+public final class AdminKeys {
+    /**
+     * The keys in force.
+     *
+     * @param sessionsWithoutKey open sessions that have proven no key.
+     */
+    public record Listing(AccessList list, long sessionsWithoutKey) {}
+
+    private final AdminClient client;
+    private final AdminLink link;
+    private final long timeoutNs;
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+
+    AdminKeys(final AdminClient client, final AdminLink link, final long timeoutNs) {
+        this.client = client;
+        this.link = link;
+        this.timeoutNs = timeoutNs;
+    }
+
+    /** Has the cell change its keys, on all nodes at one entry of the log. */
+    public void change(final KeyOrder order) {
+        checkLevel();
+        final String problem =
+                ask("change keys", order.write(buffer), KeysChangedDecoder.TEMPLATE_ID);
+        if (!problem.isEmpty()) {
+            throw new AdminException(problem);
+        }
+    }
+
+    /** Every key, page by page. */
+    public Listing list() {
+        checkLevel();
+        AccessList list = AccessList.OPEN;
+        long cursor = 0;
+        while (true) {
+            final int length =
+                    new ListKeysEncoder()
+                            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                            .cursor(cursor)
+                            .limit();
+            final KeyPageDecoder page = ask("list keys", length, KeyPageDecoder.TEMPLATE_ID);
+            list = KeyPages.append(list, page);
+            if (page.nextCursor() == KeyPages.NO_MORE) {
+                return new Listing(list, page.sessionsWithoutKey());
+            }
+            if (page.nextCursor() <= cursor) {
+                throw new AdminException("list keys: the pages do not advance at " + cursor);
+            }
+            cursor = page.nextCursor();
+        }
+    }
+
+    static KeyPageDecoder copyOfPage(final DirectBuffer from, final int offset) {
+        final byte[] copy = new byte[KeyPages.decoder(from, offset).sbeSkip().limit() - offset];
+        from.getBytes(offset, copy);
+        return KeyPages.decoder(new UnsafeBuffer(copy), 0);
+    }
+
+    private void checkLevel() {
+        if (!client.knowsBookings()) {
+            throw new AdminException("keys need feature level 2: see berth cluster status");
+        }
+    }
+
+    private <T> T ask(final String what, final int length, final int templateId) {
+        return AdminClient.accepted(what, link.ask(what, buffer, length, timeoutNs, templateId));
+    }
+}

@@ -1,0 +1,233 @@
+package io.berth.cluster;
+
+import io.berth.placement.ClientRequests.Expel;
+import io.berth.placement.EgressMessage;
+import io.berth.placement.PlacementHeart;
+import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.placement.state.FeatureLevel;
+import io.berth.schemas.protocol.ChangeKeysDecoder;
+import io.berth.schemas.protocol.KeyPageDecoder;
+import io.berth.schemas.protocol.KeysChangedEncoder;
+import io.berth.schemas.protocol.ListKeysDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.PeerVersionDecoder;
+import io.berth.wire.AccessList;
+import io.berth.wire.KeyOrder;
+import io.berth.wire.KeyPages;
+import io.berth.wire.StructureCheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Stands before the state machine: keeps the keys of the log and of its snapshots, and lets a
+ * message pass only where its session may say it. What passes depends on the log alone. One thread,
+ * the service's.
+ */
+final class AccessControl {
+    private final AccessView view;
+    private final PlacementHeart heart;
+    private final EgressPublisher publisher;
+    private final Permissions permissions;
+    private final AgreedKeys agreed;
+    private final Long2ObjectHashMap<SessionRights> sessions = new Long2ObjectHashMap<>();
+    private final StructureCheck structure = StructureCheck.protocol();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
+    AccessControl(
+            final AccessView view,
+            final PlacementHeart heart,
+            final EgressPublisher publisher,
+            final PlacementCertifier certifier) {
+        this.view = view;
+        this.heart = heart;
+        this.publisher = publisher;
+        permissions = new Permissions(heart);
+        agreed = new AgreedKeys(view, heart, publisher);
+        certifier.prefer(agreed);
+        publisher.beforeAnswer(this::hideOthers);
+    }
+
+    /** A session that the log opens. That of a node enrols its key. */
+    void onSessionOpen(final long sessionId, final byte[] principal) {
+        final Principal login = Principal.decode(principal);
+        if (login != null && login.nodeId() != Principal.NO_NODE && knowsKeys()) {
+            putInForce(view.list().enrol(login.nodeId(), login.key()));
+            agreed.tellAll();
+        }
+        take(sessionId, principal);
+    }
+
+    /** A session that is open, once the keys of its snapshot are loaded. */
+    void take(final long sessionId, final byte[] principal) {
+        final SessionRights rights = SessionRights.of(principal, view.list());
+        sessions.put(sessionId, rights);
+        if (rights.key() != null) {
+            view.onSessionOpen(sessionId, Principal.decode(principal).ticketHash());
+        }
+        if (rights.isWorker()) {
+            agreed.onSessionOpen(sessionId, rights.grant());
+        }
+    }
+
+    void onSessionClose(final long sessionId) {
+        sessions.remove(sessionId);
+        view.onSessionClose(sessionId);
+        agreed.onSessionClose(sessionId);
+    }
+
+    /** Of any session: one that is not open has no key. */
+    SessionRights rightsOf(final long sessionId) {
+        final SessionRights rights = sessions.get(sessionId);
+        return rights == null ? SessionRights.of(new byte[0], view.list()) : rights;
+    }
+
+    /**
+     * Called with each message of a session.
+     *
+     * @return whether it passes. Else it was refused or about keys, and the state machine has had
+     *     its entry.
+     */
+    boolean passes(
+            final long timestampNs,
+            final long sessionId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (length < MessageHeaderDecoder.ENCODED_LENGTH || !knowsKeys()) {
+            return true;
+        }
+        final int templateId = header.wrap(buffer, offset).templateId();
+        final SessionRights rights = rightsOf(sessionId);
+        if (rights.isShut()) {
+            // It came in as its key ended, or the leader changed before it was closed.
+            publisher.closeSession(sessionId);
+        } else if (!rights.mayDoEverything()
+                && !permissions.wrap(buffer, offset, length).allows(rights.grant())) {
+            refuse(sessionId);
+        } else if (is(ListKeysDecoder.TEMPLATE_ID, length)) {
+            list(sessionId, new ListKeysDecoder().wrapAndApplyHeader(buffer, offset, header));
+        } else if (is(ChangeKeysDecoder.TEMPLATE_ID, length)) {
+            final AccessList changed =
+                    change(
+                            sessionId,
+                            new ChangeKeysDecoder().wrapAndApplyHeader(buffer, offset, header));
+            heart.commands().receive(timestampNs, new Expel(putInForce(changed)));
+            return false;
+        } else {
+            if (templateId == PeerVersionDecoder.TEMPLATE_ID) {
+                agreed.tell(sessionId);
+            }
+            return true;
+        }
+        heart.commands().nodeMessage(timestampNs, sessionId, templateId);
+        return false;
+    }
+
+    /** Released nodes would let everything pass, and could not load the snapshots. */
+    private boolean knowsKeys() {
+        return heart.featureLevel() > FeatureLevel.FIRST;
+    }
+
+    private boolean is(final int templateId, final int length) {
+        return header.templateId() == templateId
+                && structure.check(header.buffer(), header.offset(), length) == StructureCheck.OK;
+    }
+
+    private void refuse(final long sessionId) {
+        final EgressMessage refusal = permissions.refusal();
+        if (refusal != null) {
+            refusal.sessionId = sessionId;
+            publisher.send(refusal);
+        }
+    }
+
+    private void hideOthers(final EgressMessage answer) {
+        final SessionRights rights = rightsOf(answer.sessionId);
+        if (!rights.mayDoEverything()) {
+            Permissions.hideOthers(rights.isShut() ? List.of() : rights.grant().tenants(), answer);
+        }
+    }
+
+    private void list(final long sessionId, final ListKeysDecoder question) {
+        final long withoutKey =
+                sessions.values().stream().filter(rights -> rights.grant() == null).count();
+        publisher.answer(
+                sessionId,
+                buffer ->
+                        KeyPages.write(view.list(), question.cursor(), buffer)
+                                .correlationId(question.correlationId())
+                                .sessionsWithoutKey(withoutKey)
+                                .limit());
+    }
+
+    private AccessList change(final long sessionId, final ChangeKeysDecoder message) {
+        try {
+            final AccessList changed = KeyOrder.read(message).applyTo(view.list());
+            answer(sessionId, message.correlationId(), "");
+            return changed;
+        } catch (final IllegalArgumentException refused) {
+            answer(sessionId, message.correlationId(), refused.getMessage());
+            return view.list();
+        }
+    }
+
+    private void answer(final long sessionId, final long correlationId, final String problem) {
+        publisher.answer(
+                sessionId,
+                buffer ->
+                        new KeysChangedEncoder()
+                                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                                .correlationId(correlationId)
+                                .problem(problem)
+                                .limit());
+    }
+
+    /**
+     * Closes the sessions whose rights change.
+     *
+     * @return those of them, in order, whose holder can't come back with the rights that it had.
+     */
+    private List<Long> putInForce(final AccessList list) {
+        view.list(list);
+        final List<Long> expelled = new ArrayList<>();
+        for (final long sessionId : new TreeSet<>(sessions.keySet())) {
+            final SessionRights before = sessions.get(sessionId);
+            final SessionRights now = SessionRights.of(before.principal(), list);
+            sessions.put(sessionId, now);
+            if (now.isShut() || now.hash() != before.hash()) {
+                publisher.closeSession(sessionId);
+                if (!now.isShut()
+                        || now.grant() != null && list.current(now.grant().name()) == null) {
+                    expelled.add(sessionId);
+                }
+            }
+        }
+        return expelled;
+    }
+
+    /** Puts the keys, if there are any, before the records of the state machine. */
+    void save(final SnapshotSink sink) {
+        if (!view.list().grants().isEmpty()) {
+            KeyPages.of(view.list())
+                    .forEach(page -> sink.onRecord(new UnsafeBuffer(page), 0, page.length));
+        }
+    }
+
+    /**
+     * @return whether the record of a snapshot is one of its own.
+     */
+    boolean load(final DirectBuffer buffer, final int offset, final int length) {
+        header.wrap(buffer, offset);
+        if (length < MessageHeaderDecoder.ENCODED_LENGTH
+                || !is(KeyPageDecoder.TEMPLATE_ID, length)) {
+            return false;
+        }
+        view.list(KeyPages.append(view.list(), KeyPages.decoder(buffer, offset)));
+        return true;
+    }
+}

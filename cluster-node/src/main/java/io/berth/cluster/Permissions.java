@@ -1,0 +1,221 @@
+package io.berth.cluster;
+
+import io.berth.placement.ClientMessages.FunctionResolved;
+import io.berth.placement.ClientMessages.HelloRejected;
+import io.berth.placement.ClientMessages.Rejected;
+import io.berth.placement.EgressMessage;
+import io.berth.placement.OperatorMessages.AdminResult;
+import io.berth.placement.OperatorPages.FunctionPage;
+import io.berth.placement.OperatorPages.HeldCallsPage;
+import io.berth.placement.OperatorPages.InvocationPage;
+import io.berth.placement.OperatorPages.TenantPage;
+import io.berth.placement.PlacementHeart;
+import io.berth.schemas.protocol.BookingUseDecoder;
+import io.berth.schemas.protocol.CancelDecoder;
+import io.berth.schemas.protocol.CancelInvocationDecoder;
+import io.berth.schemas.protocol.ClientGoodbyeDecoder;
+import io.berth.schemas.protocol.ClientHelloDecoder;
+import io.berth.schemas.protocol.ClientResyncDecoder;
+import io.berth.schemas.protocol.CreateFunctionDecoder;
+import io.berth.schemas.protocol.DeleteFunctionDecoder;
+import io.berth.schemas.protocol.DescribeFunctionDecoder;
+import io.berth.schemas.protocol.DescribeInvocationDecoder;
+import io.berth.schemas.protocol.DescribePolicyDecoder;
+import io.berth.schemas.protocol.HeldCallsDecoder;
+import io.berth.schemas.protocol.InvokeDecoder;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.schemas.protocol.ListFunctionsDecoder;
+import io.berth.schemas.protocol.ListHeldCallsDecoder;
+import io.berth.schemas.protocol.ListInvocationsDecoder;
+import io.berth.schemas.protocol.ListTenantsDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.PeerVersionDecoder;
+import io.berth.schemas.protocol.QueryStatusDecoder;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.ReleaseDecoder;
+import io.berth.schemas.protocol.ResolveFunctionDecoder;
+import io.berth.schemas.protocol.SetBookingsDecoder;
+import io.berth.schemas.protocol.StartProblemDecoder;
+import io.berth.schemas.protocol.WorkerEventsDecoder;
+import io.berth.schemas.protocol.WorkerGoodbyeDecoder;
+import io.berth.schemas.protocol.WorkerHelloDecoder;
+import io.berth.schemas.protocol.WorkerKeysDecoder;
+import io.berth.schemas.protocol.WorkerPulseDecoder;
+import io.berth.schemas.protocol.WorkerReportDecoder;
+import io.berth.schemas.protocol.WorkerResyncDecoder;
+import io.berth.wire.Grant;
+import io.berth.wire.StructureCheck;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
+
+/**
+ * What callers, owners and workers may say and see. What is not listed here is for operators. One
+ * thread; nothing is allocated for the messages of the steady path.
+ */
+final class Permissions {
+    private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
+
+    private final PlacementHeart heart;
+    private final StructureCheck structure = StructureCheck.protocol();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final InvokeDecoder invoke = new InvokeDecoder();
+    private int length;
+
+    Permissions(final PlacementHeart heart) {
+        this.heart = heart;
+    }
+
+    /** Takes the message that is judged next, which has a header at least. */
+    Permissions wrap(final DirectBuffer buffer, final int offset, final int messageLength) {
+        header.wrap(buffer, offset);
+        length = messageLength;
+        return this;
+    }
+
+    /**
+     * The state machine itself ties the ids of clients and workers to the session of their Hello.
+     */
+    boolean allows(final Grant grant) {
+        final boolean works = grant.role() == KeyRole.WORKER;
+        final boolean owns = grant.role() == KeyRole.OWNER;
+        final boolean calls = owns || grant.role() == KeyRole.CALLER;
+        return switch (header.templateId()) {
+            case PeerVersionDecoder.TEMPLATE_ID -> true;
+            case ClientHelloDecoder.TEMPLATE_ID,
+                    ClientResyncDecoder.TEMPLATE_ID,
+                    ClientGoodbyeDecoder.TEMPLATE_ID,
+                    CancelDecoder.TEMPLATE_ID,
+                    ReleaseDecoder.TEMPLATE_ID,
+                    HeldCallsDecoder.TEMPLATE_ID,
+                    ListFunctionsDecoder.TEMPLATE_ID,
+                    ListTenantsDecoder.TEMPLATE_ID,
+                    ListInvocationsDecoder.TEMPLATE_ID,
+                    ListHeldCallsDecoder.TEMPLATE_ID,
+                    QueryStatusDecoder.TEMPLATE_ID,
+                    DescribePolicyDecoder.TEMPLATE_ID ->
+                    calls;
+            case InvokeDecoder.TEMPLATE_ID ->
+                    calls
+                            && length >= BODY + InvokeDecoder.BLOCK_LENGTH
+                            && has(grant, heart.tenantOfFunction(as(invoke).functionId()));
+            case ResolveFunctionDecoder.TEMPLATE_ID ->
+                    calls && isSound() && has(grant, as(new ResolveFunctionDecoder()).tenant());
+            case DescribeFunctionDecoder.TEMPLATE_ID ->
+                    calls && isSound() && has(grant, as(new DescribeFunctionDecoder()).tenant());
+            case DescribeInvocationDecoder.TEMPLATE_ID ->
+                    calls
+                            && isSound()
+                            && has(
+                                    grant,
+                                    heart.tenantOfInvocation(
+                                            as(new DescribeInvocationDecoder()).invocationId()));
+            case CreateFunctionDecoder.TEMPLATE_ID ->
+                    owns && isSound() && has(grant, as(new CreateFunctionDecoder()).tenant());
+            case DeleteFunctionDecoder.TEMPLATE_ID ->
+                    owns && isSound() && has(grant, as(new DeleteFunctionDecoder()).tenant());
+            case SetBookingsDecoder.TEMPLATE_ID ->
+                    owns && isSound() && has(grant, as(new SetBookingsDecoder()).tenant());
+            case CancelInvocationDecoder.TEMPLATE_ID ->
+                    owns
+                            && isSound()
+                            && has(
+                                    grant,
+                                    heart.tenantOfInvocation(
+                                            as(new CancelInvocationDecoder()).invocationId()));
+            case WorkerHelloDecoder.TEMPLATE_ID ->
+                    works && isSound() && grant.name().equals(as(new WorkerHelloDecoder()).name());
+            case WorkerKeysDecoder.TEMPLATE_ID,
+                    WorkerPulseDecoder.TEMPLATE_ID,
+                    WorkerEventsDecoder.TEMPLATE_ID,
+                    WorkerResyncDecoder.TEMPLATE_ID,
+                    WorkerReportDecoder.TEMPLATE_ID,
+                    WorkerGoodbyeDecoder.TEMPLATE_ID,
+                    BookingUseDecoder.TEMPLATE_ID,
+                    StartProblemDecoder.TEMPLATE_ID ->
+                    works;
+            default -> false;
+        };
+    }
+
+    /**
+     * @param tenant null: the message is about nothing that there is, as its answer will say.
+     */
+    private static boolean has(final Grant grant, final String tenant) {
+        return tenant == null || grant.tenants().contains(tenant);
+    }
+
+    /** The answer that refuses the message; null: it gets none. */
+    EgressMessage refusal() {
+        if (length < BODY + Long.BYTES || !isSound()) {
+            return null;
+        }
+        // Hellos begin with their nonce, questions with their correlation id.
+        final long first = word(0);
+        switch (header.templateId()) {
+            case ClientHelloDecoder.TEMPLATE_ID, WorkerHelloDecoder.TEMPLATE_ID -> {
+                final HelloRejected rejected = new HelloRejected();
+                rejected.nonceHigh = first;
+                rejected.nonceLow = word(1);
+                rejected.reason = RejectReason.NOT_ALLOWED;
+                return rejected;
+            }
+            case ResolveFunctionDecoder.TEMPLATE_ID -> {
+                final FunctionResolved resolved = new FunctionResolved();
+                resolved.correlationId = first;
+                resolved.reason = RejectReason.NOT_ALLOWED;
+                return resolved;
+            }
+            case InvokeDecoder.TEMPLATE_ID -> {
+                final Rejected rejected = new Rejected();
+                rejected.clientId = as(invoke).clientId();
+                rejected.requestSlot = invoke.requestSlot();
+                rejected.sequence = invoke.sequence();
+                rejected.reason = RejectReason.NOT_ALLOWED;
+                rejected.cause = RejectReason.NONE;
+                return rejected;
+            }
+            default -> {
+                return new AdminResult(0, first, 0, 0, RejectReason.NOT_ALLOWED);
+            }
+        }
+    }
+
+    /** Takes out of a page what is of other tenants. */
+    static void hideOthers(final List<String> tenants, final EgressMessage answer) {
+        if (answer instanceof TenantPage page) {
+            page.items.removeIf(one -> !tenants.contains(one.name()));
+        } else if (answer instanceof FunctionPage page) {
+            page.items.removeIf(one -> !tenants.contains(one.settings().tenant()));
+            final List<Long> shown = page.items.stream().map(one -> one.functionId()).toList();
+            if (page.preface != null) {
+                page.preface.functions().removeIf(one -> !shown.contains(one.functionId()));
+            }
+        } else if (answer instanceof InvocationPage page) {
+            page.items.removeIf(one -> !tenants.contains(one.tenant()));
+            final List<Long> shown = page.items.stream().map(one -> one.invocationId()).toList();
+            if (page.preface != null) {
+                page.preface.bookings().removeIf(one -> !shown.contains(one.invocationId()));
+            }
+        } else if (answer instanceof HeldCallsPage page) {
+            page.items.clear();
+        }
+    }
+
+    private boolean isSound() {
+        return structure.check(header.buffer(), header.offset(), length) == StructureCheck.OK;
+    }
+
+    private long word(final int index) {
+        return header.buffer()
+                .getLong(
+                        header.offset() + BODY + index * Long.BYTES,
+                        MessageHeaderDecoder.BYTE_ORDER);
+    }
+
+    private <T extends MessageDecoderFlyweight> T as(final T decoder) {
+        decoder.wrap(
+                header.buffer(), header.offset() + BODY, header.blockLength(), header.version());
+        return decoder;
+    }
+}

@@ -1,0 +1,87 @@
+package io.berth.node;
+
+import io.berth.config.BackgroundThread;
+import io.berth.wire.AccessList;
+import java.io.IOException;
+
+/**
+ * Once a node has applied the log: keeps the keys in force in its directory, and enrols its own key
+ * when the cell has a use for it. On a thread of its own.
+ */
+final class AccessKeeper implements AutoCloseable {
+    private static final long START_POLL_MS = 100;
+    private static final long POLL_MS = 500;
+    private static final long JOIN_MS = 5_000;
+
+    private final BerthNode.Context ctx;
+    private final NodeAccess access;
+    private final BackgroundThread thread =
+            new BackgroundThread("berth-access", JOIN_MS, this::run);
+    private AccessList kept;
+    private boolean hasComplained;
+
+    private AccessKeeper(final BerthNode.Context ctx) {
+        this.ctx = ctx;
+        access = ctx.access();
+    }
+
+    static AccessKeeper startFor(final BerthNode.Context ctx) {
+        final AccessKeeper keeper = new AccessKeeper(ctx);
+        keeper.thread.start();
+        return keeper;
+    }
+
+    private void run() {
+        try (NodeOperations node = NodeOperations.open(ctx.configuration().aeronDir())) {
+            while (!access.view().isInitialised() || !node.status().isSettled()) {
+                if (thread.pause(START_POLL_MS)) {
+                    return;
+                }
+            }
+            do {
+                final AccessList list = access.inForce();
+                if (list != kept) {
+                    keep(list);
+                }
+                if (access.view().wantsNodeKey()
+                        && list.find(access.identity().publicKey()) == null
+                        && node.status().isSettled()) {
+                    enrol();
+                }
+            } while (!thread.pause(POLL_MS));
+        }
+    }
+
+    private void keep(final AccessList list) {
+        try {
+            access.keep(list);
+            if (list.isRequired() != (kept != null && kept.isRequired())) {
+                ctx.log()
+                        .accept(
+                                list.isRequired()
+                                        ? "keys are required"
+                                        : "keys are not required any more");
+            }
+            kept = list;
+            hasComplained = false;
+        } catch (final IOException failure) {
+            if (!hasComplained) {
+                ctx.log().accept("the keys in force could not be kept: " + failure.getMessage());
+            }
+            hasComplained = true;
+        }
+    }
+
+    private void enrol() {
+        try {
+            NodeSession.connect(ctx.configuration(), access.identity()).close();
+        } catch (final RuntimeException ignored) {
+            // An election or a full session table: tried again until the cell knows the key.
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

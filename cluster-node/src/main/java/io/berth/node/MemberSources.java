@@ -1,0 +1,97 @@
+package io.berth.node;
+
+import io.aeron.CommonContext;
+import io.aeron.driver.media.UdpChannel;
+import io.berth.config.BackgroundThread;
+import io.berth.transport.SourceFilter;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Has every port of a node but its ingress hear the members alone: archive and consensus ask nobody
+ * for a key. A datagram of a stranger has the members' names looked up again, on another thread, as
+ * one may have moved.
+ */
+final class MemberSources implements SourceFilter {
+    private static final long LOOK_UP_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int MOST_TOLD = 32;
+
+    private final String ingress;
+    private final Set<String> hosts = new HashSet<>();
+    private final Consumer<String> log;
+    private final Executor resolver = BackgroundThread.onDemand("berth-member-names");
+    private final Map<String, List<InetAddress>> resolved = new HashMap<>();
+    private final Set<InetAddress> told = new HashSet<>();
+    private volatile Set<InetAddress> members;
+    private volatile boolean isLookingUp;
+    private long lookedUpNs = System.nanoTime() - LOOK_UP_NS;
+
+    MemberSources(final NodeConfiguration configuration, final Consumer<String> log) {
+        this.log = log;
+        ingress = configuration.self().ingress();
+        hosts.addAll(configuration.access().sources());
+        for (final MemberEndpoints member : configuration.members()) {
+            for (final String[] endpoint : member.endpoints()) {
+                hosts.add(MemberEndpoints.host(endpoint[1]));
+            }
+        }
+        lookUp();
+    }
+
+    @Override
+    public Predicate<InetAddress> of(final UdpChannel channel) {
+        return ingress.equals(channel.channelUri().get(CommonContext.ENDPOINT_PARAM_NAME))
+                ? source -> true
+                : this::isMember;
+    }
+
+    private boolean isMember(final InetAddress source) {
+        if (members.contains(source)) {
+            return true;
+        }
+        if (!isLookingUp && System.nanoTime() - lookedUpNs >= LOOK_UP_NS) {
+            isLookingUp = true;
+            lookedUpNs = System.nanoTime();
+            resolver.execute(() -> onStranger(source));
+        }
+        return false;
+    }
+
+    private void onStranger(final InetAddress source) {
+        lookUp();
+        if (!members.contains(source) && told.size() < MOST_TOLD && told.add(source)) {
+            log.accept(
+                    "drops what "
+                            + source.getHostAddress()
+                            + " sends to ports that are for nodes; if a node sends from there, add it to "
+                            + AccessSettings.SOURCES);
+        }
+        isLookingUp = false;
+    }
+
+    private void lookUp() {
+        for (final String host : hosts) {
+            try {
+                resolved.put(host, List.of(InetAddress.getAllByName(host)));
+            } catch (final UnknownHostException ignored) {
+                // What was known of it goes on counting.
+            }
+        }
+        final Set<InetAddress> all = new HashSet<>();
+        resolved.values().forEach(all::addAll);
+        if (all.stream().anyMatch(InetAddress::isLoopbackAddress)) {
+            // What goes to any address of loopback comes from this one.
+            all.add(InetAddress.getLoopbackAddress());
+        }
+        members = all;
+    }
+}

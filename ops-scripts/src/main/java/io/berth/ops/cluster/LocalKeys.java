@@ -1,0 +1,116 @@
+package io.berth.ops.cluster;
+
+import io.berth.client.transport.KeyFinder;
+import io.berth.ops.UserError;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.output.Errors;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.wire.AccessList;
+import io.berth.wire.Grant;
+import io.berth.wire.Identity;
+import io.berth.wire.KeyOrder;
+import io.berth.wire.PublicKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** The key pairs of a local cluster: one for its operator, one for each worker. */
+public final class LocalKeys {
+    private static final String OPERATOR = "operator";
+
+    private final LocalCluster cluster;
+
+    public LocalKeys(final LocalCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /**
+     * Makes what is missing and has the cell know it; before the workers start.
+     *
+     * @param require whether keys are required from now on; else that stays as it is.
+     */
+    public void setUp(final AdminSession cell, final boolean require) {
+        if (!require && cell.status().bookings() == null) {
+            return; // feature level 1 has no keys, and the released version must still read the
+            // settings
+        }
+        final AccessList known = cell.listKeys().list();
+        try {
+            introduce(cell, known, OPERATOR, KeyRole.OPERATOR);
+            for (final LocalProcess worker : cluster.workers()) {
+                introduce(cell, known, worker.name(), KeyRole.WORKER);
+                PropertiesFile.update(
+                        worker.directory().resolve("worker.properties"),
+                        Map.of("berth.worker.key", file(worker.name()).toString()));
+            }
+        } catch (final IOException | IllegalArgumentException ex) {
+            throw new UserError("cannot set up keys: " + Errors.reason(ex), ex);
+        }
+        link();
+        if (require) {
+            cell.changeKeys(KeyOrder.require(true));
+        }
+    }
+
+    private void introduce(
+            final AdminSession cell,
+            final AccessList known,
+            final String name,
+            final KeyRole role) {
+        final PublicKey key = Identity.loadOrMake(file(name)).publicKey();
+        if (known.find(key) == null) {
+            cell.changeKeys(
+                    known.current(name) == null
+                            ? KeyOrder.add(Grant.of(name, key, role))
+                            : KeyOrder.rotate(name, key));
+        }
+    }
+
+    /**
+     * Lets this user's commands and programs find the operator's key by the cluster's addresses.
+     */
+    void link() {
+        if (!Files.exists(file(OPERATOR))) {
+            return;
+        }
+        for (final Path link : KeyFinder.localLinks(cluster.ingress())) {
+            try {
+                if (!isOwn(link)) {
+                    Files.deleteIfExists(link);
+                    Files.createSymbolicLink(link, file(OPERATOR));
+                }
+            } catch (final IOException ignored) {
+                // Left by another user. The link of another node will do, or BERTH_KEY.
+            }
+        }
+    }
+
+    /** Takes that back where no node runs. */
+    void unlink() {
+        if (cluster.nodes().stream().anyMatch(LocalProcess::isRunning)) {
+            return;
+        }
+        for (final Path link : KeyFinder.localLinks(cluster.ingress())) {
+            try {
+                if (isOwn(link)) {
+                    Files.delete(link);
+                }
+            } catch (final IOException ignored) {
+                // Another command stops the cluster, too.
+            }
+        }
+    }
+
+    private boolean isOwn(final Path link) throws IOException {
+        return Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(file(OPERATOR));
+    }
+
+    private Path file(final String name) {
+        return cluster.directory()
+                .toAbsolutePath()
+                .normalize()
+                .resolve("keys")
+                .resolve(name + ".key");
+    }
+}

@@ -1,0 +1,284 @@
+package io.berth.ops.command;
+
+import io.berth.client.AdminKeys;
+import io.berth.client.transport.KeyFinder;
+import io.berth.node.NodeConfiguration;
+import io.berth.node.NodeStartException;
+import io.berth.ops.UserError;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.output.TextTable;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.wire.AccessList;
+import io.berth.wire.Grant;
+import io.berth.wire.Identity;
+import io.berth.wire.KeyOrder;
+import io.berth.wire.PublicKey;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands within {@code berth keys}. */
+final class KeyPairCommands {
+    private static final String KEY = "The public key, as 'berth keys make' printed it.";
+
+    private KeyPairCommands() {}
+
+    /** What is wrong with what the user gave is a wrong use. */
+    private static <T> T given(final Supplier<T> value) {
+        try {
+            return value.get();
+        } catch (final IllegalArgumentException | NodeStartException ex) {
+            throw new UserError(ex.getMessage(), ex);
+        }
+    }
+
+    private static String word(final Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static Map<String, Object> report(final Grant grant) {
+        final Map<String, Object> report = new LinkedHashMap<>();
+        report.put("name", grant.name());
+        report.put("role", word(grant.role()));
+        report.put("tenants", grant.tenants());
+        report.put("state", word(grant.state()));
+        report.put("publicKey", grant.key().toString());
+        return report;
+    }
+
+    /** {@code berth keys make}. */
+    @Command(
+            name = "make",
+            description = {
+                "Makes a key pair and prints its public key; of a file that is there it only prints it.",
+                "Run it where the key is to be used: the file never has to travel."
+            })
+    static final class MakeCommand extends ReportingCommand {
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "FILE",
+                description =
+                        "Where it is kept (default: ~/.config/berth/key, where commands and programs find it).")
+        private Path file = KeyFinder.usersFile();
+
+        @Override
+        protected void execute() {
+            final boolean isNew = !Files.exists(file);
+            final PublicKey key = given(() -> Identity.loadOrMake(file)).publicKey();
+            output.err()
+                    .println(
+                            (isNew
+                                            ? "made " + file + ", keep it secret"
+                                            : file + " is there already")
+                                    + "; its public key:");
+            out.println(key);
+            writeJson(Map.of("file", file.toString(), "publicKey", key.toString(), "made", isNew));
+        }
+    }
+
+    /** A command that changes the keys of one holder. */
+    abstract static class HolderCommand extends CellCommand implements ChangesCell {
+        @Parameters(
+                index = "0",
+                paramLabel = "NAME",
+                description = "Who holds the key; of a worker its berth.worker.name.")
+        String name;
+
+        abstract KeyOrder order();
+
+        /** One line on what holds now. */
+        abstract String outcome();
+
+        @Override
+        final void check() {
+            given(this::order);
+        }
+
+        @Override
+        final Map<String, ?> ask(final AdminSession cell) {
+            final boolean isRequired = cell.listKeys().list().isRequired();
+            cell.changeKeys(order());
+            out.println(outcome());
+            if (!isRequired) {
+                out.println(
+                        "the cell still lets everybody in who shows no key: 'berth keys require' ends that");
+            }
+            return Map.of(
+                    "name", name, "change", word(order().change()), "keysRequired", isRequired);
+        }
+    }
+
+    /** {@code berth keys add}. */
+    @Command(
+            name = "add",
+            description = {
+                "Lets the holder of a key in.",
+                "With a name and key that the cell knows it sets role and tenants anew; open calls of that holder are cancelled then."
+            })
+    static final class AddCommand extends HolderCommand {
+        @Parameters(index = "1", paramLabel = "KEY", description = KEY)
+        private String key;
+
+        @Option(
+                names = "--role",
+                required = true,
+                paramLabel = "ROLE",
+                description =
+                        "caller (calls the functions of its tenants), owner (also changes them), worker or operator.")
+        private String role;
+
+        @Option(
+                names = "--tenants",
+                split = ",",
+                paramLabel = "TENANT",
+                description = "Of a caller or an owner.")
+        private List<String> tenants = new ArrayList<>();
+
+        private Grant grant() {
+            final String meant = role.strip().toUpperCase(Locale.ROOT);
+            Checks.check(
+                    meant.matches("CALLER|OWNER|WORKER|OPERATOR"),
+                    "--role must be caller, owner, worker or operator");
+            Checks.check(
+                    !tenants.isEmpty() || !meant.matches("CALLER|OWNER"),
+                    "a caller or an owner needs --tenants");
+            return Grant.of(
+                    name,
+                    PublicKey.parse(key),
+                    KeyRole.valueOf(meant),
+                    tenants.stream().map(String::strip).toArray(String[]::new));
+        }
+
+        @Override
+        KeyOrder order() {
+            return KeyOrder.add(grant());
+        }
+
+        @Override
+        String outcome() {
+            return name
+                    + " is let in as "
+                    + word(grant().role())
+                    + (tenants.isEmpty() ? "" : " of " + String.join(", ", grant().tenants()));
+        }
+    }
+
+    /** {@code berth keys rotate}. */
+    @Command(
+            name = "rotate",
+            description =
+                    "Gives a holder a new key. The old one counts until 'berth keys withdraw NAME --replaced'.")
+    static final class RotateCommand extends HolderCommand {
+        @Parameters(index = "1", paramLabel = "KEY", description = KEY)
+        private String key;
+
+        @Override
+        KeyOrder order() {
+            return KeyOrder.rotate(name, PublicKey.parse(key));
+        }
+
+        @Override
+        String outcome() {
+            return name
+                    + " has the new key; put its file in the place of the old one, then 'berth keys withdraw "
+                    + name
+                    + " --replaced'";
+        }
+    }
+
+    /** {@code berth keys withdraw}. */
+    @Command(
+            name = "withdraw",
+            description =
+                    "Ends the keys of a holder for good, with its sessions, open calls and bookings.")
+    static final class WithdrawCommand extends HolderCommand {
+        @Option(
+                names = "--replaced",
+                description =
+                        "Only those that 'berth keys rotate' has replaced; who has the new one goes on.")
+        private boolean replaced;
+
+        @Override
+        KeyOrder order() {
+            return KeyOrder.withdraw(name, replaced);
+        }
+
+        @Override
+        String outcome() {
+            return (replaced ? "the replaced keys of " : "all keys of ") + name + " are withdrawn";
+        }
+    }
+
+    /** {@code berth keys list}. */
+    @Command(
+            name = "list",
+            description = "Lists the public keys of a cell, and says whether it requires one.")
+    static final class ListCommand extends CellCommand {
+        @Override
+        Map<String, ?> ask(final AdminSession cell) {
+            final AdminKeys.Listing listing = cell.listKeys();
+            final AccessList list = listing.list();
+            TextTable.of(list.grants())
+                    .column("NAME", Grant::name)
+                    .column("ROLE", grant -> word(grant.role()))
+                    .column("TENANTS", grant -> String.join(",", grant.tenants()))
+                    .column("STATE", grant -> word(grant.state()))
+                    .column("KEY", Grant::key)
+                    .print(out);
+            out.println(
+                    list.isRequired()
+                            ? "keys are required"
+                            : "keys are not required; sessions that have proven none: "
+                                    + listing.sessionsWithoutKey());
+            return Map.of(
+                    "keysRequired",
+                    list.isRequired(),
+                    "sessionsWithoutKey",
+                    listing.sessionsWithoutKey(),
+                    "keys",
+                    list.grants().stream().map(KeyPairCommands::report).toList());
+        }
+    }
+
+    /** {@code berth keys require}. */
+    @Command(
+            name = "require",
+            description =
+                    "Gives nobody a session without a key, and ends those that have none. Refused while no operator's key is known.")
+    static final class RequireCommand extends CellCommand implements ChangesCell {
+        @Option(names = "--undo", description = "Lets everybody in again.")
+        private boolean undo;
+
+        @Option(
+                names = "--config",
+                paramLabel = "FILE",
+                description =
+                        "On a node's host, where the operators' keys are lost: the settings of the node, whose cell and key are used.")
+        private Path config;
+
+        @Override
+        void check() {
+            if (config != null) {
+                connection.asNode(given(() -> NodeConfiguration.load(config)));
+            }
+        }
+
+        @Override
+        Map<String, ?> ask(final AdminSession cell) {
+            cell.changeKeys(KeyOrder.require(!undo));
+            out.println(
+                    undo
+                            ? "keys are not required: whoever reaches the cell may do everything"
+                            : "keys are required");
+            return Map.of("keysRequired", !undo);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.berth.fuzz;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Arrays;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Every message of the schema from every role: a new one passes for operators alone. */
+class RolesTest {
+    private static final String OF_ANY_TENANT =
+            "PeerVersion ClientHello ClientResync ClientGoodbye Invoke Cancel Release HeldCalls"
+                    + " ListFunctions ListTenants ListInvocations ListHeldCalls QueryStatus"
+                    + " DescribePolicy DescribeInvocation";
+    private static final String OF_CALLERS = OF_ANY_TENANT + " ResolveFunction DescribeFunction";
+    private static final String OF_ANY_WORKER =
+            "PeerVersion WorkerKeys WorkerPulse WorkerEvents WorkerResync WorkerReport"
+                    + " WorkerGoodbye BookingUse StartProblem";
+
+    /** The examples are about tenant t and worker w, and about ids that nothing has. */
+    private static void assertPass(final String names, final int session, final String holds) {
+        final BiPredicate<Integer, byte[]> access =
+                AccessTarget.before(AccessTarget.keys(holds, holds));
+        assertEquals(
+                Arrays.stream(names.split(" ")).sorted().collect(Collectors.joining(" ")),
+                MessageCatalog.PROTOCOL.all().stream()
+                        .filter(type -> access.test(session, type.example()))
+                        .map(MessageType::name)
+                        .sorted()
+                        .collect(Collectors.joining(" ")));
+    }
+
+    @Test
+    void shouldLetACallerCallItsTenants() {
+        assertPass(OF_CALLERS, AccessTarget.CALLER, "t");
+        assertPass(OF_ANY_TENANT, AccessTarget.CALLER, "other");
+    }
+
+    @Test
+    void shouldLetAnOwnerAlsoChangeTheirFunctions() {
+        assertPass(
+                OF_CALLERS + " CreateFunction DeleteFunction SetBookings CancelInvocation",
+                AccessTarget.OWNER,
+                "t");
+        assertPass(OF_ANY_TENANT + " CancelInvocation", AccessTarget.OWNER, "other");
+    }
+
+    @Test
+    void shouldLetAWorkerWorkUnderItsName() {
+        assertPass(OF_ANY_WORKER + " WorkerHello", AccessTarget.WORKER, "w");
+        assertPass(OF_ANY_WORKER, AccessTarget.WORKER, "other");
+    }
+
+    @Test
+    void shouldLetNothingPassWithAWithdrawnKeyOrWithoutOne() {
+        assertPass("", AccessTarget.WITHDRAWN, "t");
+        assertPass("", AccessTarget.OPERATOR + 1, "t");
+    }
+}
