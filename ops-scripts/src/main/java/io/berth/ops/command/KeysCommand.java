@@ -5,13 +5,20 @@ import io.berth.ops.UserError;
 import io.berth.ops.cluster.KeyFiles;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Stack;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code berth keys}. */
 @Command(
         name = "keys",
+        preprocessor = KeysCommand.CommandFirst.class,
         synopsisSubcommandLabel = "| COMMAND",
         description = {
             "Makes key pairs, and says who may do what in a cell.",
@@ -57,5 +64,29 @@ public final class KeysCommand extends WritingCommand {
             }
         }
         out.println("and in " + KeyFiles.nodesFile(directory) + ", for every node");
+    }
+
+    /** A --dir before a command would go unheard, and another cell would be changed. */
+    static final class CommandFirst implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(
+                final Stack<String> words,
+                final CommandSpec command,
+                final ArgSpec none,
+                final Map<String, Object> info) {
+            for (int i = words.size() - 1; i >= 0 && !words.get(i).equals("--"); i--) {
+                if (command.subcommands().containsKey(words.get(i))) {
+                    if (i == words.size() - 1) {
+                        break;
+                    }
+                    throw new ParameterException(
+                            command.commandLine(),
+                            "the command "
+                                    + words.get(i)
+                                    + " comes right after 'berth keys'; a worker of that name comes after --");
+                }
+            }
+            return false;
+        }
     }
 }

@@ -21,13 +21,18 @@ class KeysCommandTest {
     @TempDir private Path directory;
 
     private String keys(final int code, final String... workers) {
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream stream = new PrintStream(said, true, StandardCharsets.UTF_8);
+
         final String[] args = new String[workers.length + 3];
         args[0] = "keys";
         args[1] = "--dir";
         args[2] = directory.toString();
         System.arraycopy(workers, 0, args, 3, workers.length);
+        return berth(code, args);
+    }
+
+    private static String berth(final int code, final String... args) {
+        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+        final PrintStream stream = new PrintStream(said, true, StandardCharsets.UTF_8);
         assertEquals(code, BerthCommand.execute(stream, stream, args), said::toString);
         return said.toString(StandardCharsets.UTF_8);
     }
@@ -65,14 +70,15 @@ class KeysCommandTest {
     @Test
     void shouldMakeAPairOnceAndPrintItsPublicKey() {
         final Path file = directory.resolve("pair");
-        final String made = keys(0, "make", file.toString());
-        final String again = keys(0, "make", file.toString());
+        final String made = berth(0, "keys", "make", file.toString());
+        final String again = berth(0, "keys", "make", file.toString());
         final String key = Identity.load(file).publicKey().toString();
         assertTrue(made.strip().endsWith(key) && again.strip().endsWith(key), made + again);
     }
 
     @Test
     void shouldTakeAWorkerThatIsNamedAsACommandAfterTwoDashes() {
+        assertTrue(keys(2, "list").contains("comes right after"));
         keys(0, "--", "list");
         assertNotNull(KeyFile.load(directory.resolve("list.keys")).key("list", 1));
     }

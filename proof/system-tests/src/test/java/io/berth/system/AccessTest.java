@@ -73,6 +73,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AccessTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final InvokeOptions PATIENT = InvokeOptions.defaults().withDeadline(LIMIT);
+    private static final byte[] LONG_RUN = "500000000".getBytes(StandardCharsets.US_ASCII);
     private static final String NOT_ALLOWED = "do not allow it";
 
     @TempDir private Path keys;
@@ -93,6 +94,7 @@ class AccessTest {
                         new LocalClusterContext()
                                 .nodes(3)
                                 .workers(1)
+                                .nodeProperty("berth.failover.heartbeat.timeout", "900ms")
                                 .nodeProperty("berth.keys.operator", publicKey("ann"))
                                 .workerProperty("berth.worker.key", file("worker-0").toString()));
         final Path settings = cluster.worker(0).directory().resolve("worker.properties");
@@ -307,7 +309,8 @@ class AccessTest {
     }
 
     private void withdraw(final BerthClient shop) {
-        holdASlot(shop, "shop");
+        berth("ann", 0, "functions set f --tenant shop --bookings on");
+        Fleet.await(LIMIT, "a booking", () -> holdsABooking(shop));
         berth("ann", 0, "keys withdraw shop");
         assertTrue(
                 ask(AdminSession::listInvocations).stream().allMatch(InvocationInfo::cancelling),
@@ -350,9 +353,17 @@ class AccessTest {
         }
     }
 
+    private boolean holdsABooking(final BerthClient shop) {
+        for (int i = 0; i < 50; i++) {
+            call(shop, "shop/f");
+        }
+        shop.invoke("shop/f", LONG_RUN, PATIENT);
+        return ask(cell -> cell.status().bookings().held() > 0);
+    }
+
     private long holdASlot(final BerthClient client, final String tenant) {
         Fleet.await(LIMIT, "free slots", () -> ask(AdminSession::listInvocations).isEmpty());
-        client.invoke(tenant + "/f", "500000000".getBytes(StandardCharsets.US_ASCII), PATIENT);
+        client.invoke(tenant + "/f", LONG_RUN, PATIENT);
         Fleet.await(LIMIT, "a run", () -> ask(cell -> cell.status().inFlight() == 1));
         return ask(AdminSession::listInvocations).get(0).invocationId();
     }

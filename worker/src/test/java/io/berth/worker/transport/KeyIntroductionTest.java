@@ -6,6 +6,7 @@ import io.berth.client.transport.ClusterLinkHandler;
 import io.berth.schemas.protocol.KeyFinding;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.WorkerKeyAnswerEncoder;
+import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,13 +19,14 @@ class KeyIntroductionTest {
     private static final long MS = 1_000_000L;
 
     private final List<String> said = new ArrayList<>();
+    private Identity pair;
     private final KeyIntroduction introduction =
             new KeyIntroduction(
                     new Protocol(),
                     KeyFile.of(List.of(KeyFile.Entry.random("w", 1))),
                     "w",
                     said::add,
-                    () -> null,
+                    () -> pair,
                     null);
 
     @BeforeEach
@@ -79,6 +81,23 @@ class KeyIntroductionTest {
         assertEquals(
                 List.of(
                         "refused: berth.keys.file of the nodes has another key for this worker",
+                        "reconnect"),
+                said);
+    }
+
+    @Test
+    void shouldShowAPairThatTheCellLacksOnANewSession() {
+        pair = Identity.generate();
+        answer(5, KeyFinding.MISSING);
+        introduction.poll(1_000 * MS);
+        introduction.poll(2_000 * MS);
+        assertEquals(
+                List.of(
+                        "keys",
+                        "refused: the cell does not know this key: an operator lets it in with"
+                                + " 'berth keys add w "
+                                + pair.publicKey()
+                                + " --role worker'",
                         "reconnect"),
                 said);
     }
