@@ -146,6 +146,13 @@ final class AccessControl {
         }
     }
 
+    /** Whether the session may know of the calls of this tenant. */
+    boolean sees(final long sessionId, final String tenant) {
+        final SessionRights rights = rightsOf(sessionId);
+        return rights.mayDoEverything()
+                || !rights.isShut() && rights.grant().tenants().contains(tenant);
+    }
+
     private void hideOthers(final EgressMessage answer) {
         final SessionRights rights = rightsOf(answer.sessionId);
         if (!rights.mayDoEverything()) {

@@ -1,6 +1,5 @@
 package io.berth.cluster;
 
-import io.berth.placement.CallNote;
 import io.berth.placement.ClientMessages.Placed;
 import io.berth.placement.ClientMessages.Rejected;
 import io.berth.placement.EgressMessage;
@@ -9,7 +8,6 @@ import io.berth.placement.OperatorPages.FunctionPage;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.Preface;
 import io.berth.placement.WorkerMessages.StartSandbox;
-import io.berth.schemas.protocol.ExplainedCallEncoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PlacedEncoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -232,16 +230,6 @@ public final class EgressPublisher implements PlacementOutput {
                     .keptLogBytes(policy.keptLogBytes());
             send(sessionId, MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength());
         }
-    }
-
-    /** A part of the answer to Explain, for a session that {@link #hasPeer}. */
-    void explained(
-            final long sessionId, final long correlationId, final CallNote note, final long nowNs) {
-        final ExplainedCallEncoder message =
-                new ExplainedCallEncoder()
-                        .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-        note.write(message.correlationId(correlationId), nowNs);
-        send(sessionId, message.limit());
     }
 
     /** Who sees each answer to a question first, and may take something out of it. */

@@ -4,10 +4,13 @@ import io.berth.placement.CallJournal;
 import io.berth.placement.CallNote;
 import io.berth.placement.OperatorMessages;
 import io.berth.schemas.protocol.ExplainDecoder;
+import io.berth.schemas.protocol.ExplainedCallEncoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /** Answers Explain from the journal, on the leader. One thread, the service's. */
 final class Explainer {
@@ -48,7 +51,7 @@ final class Explainer {
         int told = 0;
         for (final CallNote note : notes == null ? List.<CallNote>of() : notes) {
             if (sight.sees(sessionId, note.tenant())) {
-                publisher.explained(sessionId, question.correlationId(), note, journal.nowNs());
+                publisher.answer(sessionId, answer -> write(note, answer));
                 told++;
             }
         }
@@ -74,5 +77,13 @@ final class Explainer {
         }
         final String tenant = question.tenant();
         return sight.sees(sessionId, tenant) ? journal.ofFunction(tenant, question.name()) : null;
+    }
+
+    private int write(final CallNote note, final MutableDirectBuffer buffer) {
+        final ExplainedCallEncoder message =
+                new ExplainedCallEncoder()
+                        .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        note.write(message.correlationId(question.correlationId()), journal.nowNs());
+        return message.limit();
     }
 }

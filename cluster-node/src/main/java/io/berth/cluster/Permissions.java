@@ -21,6 +21,7 @@ import io.berth.schemas.protocol.DeleteFunctionDecoder;
 import io.berth.schemas.protocol.DescribeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeInvocationDecoder;
 import io.berth.schemas.protocol.DescribePolicyDecoder;
+import io.berth.schemas.protocol.ExplainDecoder;
 import io.berth.schemas.protocol.HeldCallsDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.KeyRole;
@@ -93,6 +94,7 @@ final class Permissions {
                     ListInvocationsDecoder.TEMPLATE_ID,
                     ListHeldCallsDecoder.TEMPLATE_ID,
                     QueryStatusDecoder.TEMPLATE_ID,
+                    ExplainDecoder.TEMPLATE_ID,
                     DescribePolicyDecoder.TEMPLATE_ID ->
                     calls;
             case InvokeDecoder.TEMPLATE_ID ->

@@ -137,7 +137,7 @@ public final class PlacementClusteredService implements ClusteredService {
                 new NodeMessages(
                         publisher,
                         new WorkerKeyCheck(certifier, sessions, log),
-                        new Explainer(journal, publisher, (sessionId, tenant) -> true));
+                        new Explainer(journal, publisher, (id, tenant) -> access.sees(id, tenant)));
         ingress = new IngressAdapter(heart.commands(), publisher, events);
         access = new AccessControl(accessView, heart, publisher, certifier);
         if (snapshotImage != null) {

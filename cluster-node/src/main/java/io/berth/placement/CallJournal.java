@@ -180,7 +180,7 @@ public final class CallJournal {
         note.clear();
         note.arrivedNs = state.nowNs();
         note.ahead = (int) NEVER;
-        if (function != RecordTable.NONE) {
+        if (state.functions.isLive(function)) {
             note.functionId = state.functionId(function);
             note.function = state.functions.get(function, FunctionTable.NAME);
             note.tenant =

@@ -119,6 +119,9 @@ public final class CallStory {
         if (call.state() == InvocationState.LOST) {
             return placed + ", LOST with its worker: it may have run";
         }
+        if (call.booking() && call.lastRun() == 0 && call.state() == InvocationState.CANCELLED) {
+            return placed + ", given back unused";
+        }
         if (call.booking()) {
             return placed
                     + ", the booking is over"
@@ -132,7 +135,7 @@ public final class CallStory {
 
     private String found() {
         final ExplainedCall.Arrival then = call.arrival();
-        return "sandboxes: %s idle, %s busy (%s booked), %s starting; calls waiting: %s"
+        return "sandboxes: %s idle, %s busy (%s booked), %s starting, and calls waiting: %s"
                 .formatted(then.idle(), then.busy(), then.booked(), then.starting(), then.ahead());
     }
 
@@ -225,7 +228,8 @@ public final class CallStory {
         final String rule =
                 start.policy() == PlacementPolicy.LEAST_LOADED
                         ? "policy least-loaded takes the one with most free memory"
-                        : "policy hybrid takes the zone asked for or with fewest of the function, draws workers there, and prefers few of the function, then the "
+                        : "policy hybrid takes the zone asked for or with fewest of the function;"
+                                + " of those it draws there, it prefers few of the function, then the "
                                 + (start.highLoad() ? "emptiest" : "fullest");
         return "started %s%s; %s; it had %s MB free and %s of the function, its zone %s"
                 .formatted(

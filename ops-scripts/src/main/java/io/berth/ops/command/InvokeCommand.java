@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.client.protocol.EndReason;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.InvokeTool;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +90,7 @@ public final class InvokeCommand extends ReportingCommand {
             out.println();
         }
         output.err().println(answer.toText());
-        if (answer.callId() != null) {
+        if (answer.callId() != null && answer.reason() != EndReason.NOT_ALLOWED) {
             output.err().println("why: berth explain " + answer.callId());
         }
         writeJson(answer.toMap());

@@ -1,0 +1,102 @@
+package io.berth.ops.cell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.client.CallId;
+import io.berth.client.ExplainedCall;
+import io.berth.schemas.protocol.InvocationState;
+import io.berth.schemas.protocol.PlacementKind;
+import io.berth.schemas.protocol.PlacementPolicy;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.StartCause;
+import io.berth.schemas.protocol.StopCause;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CallStoryTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long ID = 1L << 56;
+
+    private static Map<String, String> story(
+            final InvocationState state, final PlacementKind kind, final RejectReason reason) {
+        final boolean isPlaced = kind != PlacementKind.NONE;
+        return new CallStory(
+                        new ExplainedCall(
+                                new CallId(ID, 7, 0, 1),
+                                state,
+                                kind,
+                                10 * SECOND,
+                                isPlaced ? 8 * SECOND : -1,
+                                3 * SECOND,
+                                isPlaced ? 1 : 0,
+                                2_500_000,
+                                isPlaced,
+                                40,
+                                2,
+                                1,
+                                new ExplainedCall.Obstacle(
+                                        reason, RejectReason.TENANT_CONCURRENCY, 5, 5),
+                                new ExplainedCall.Arrival(
+                                        0, 0, 0, 0, 0, StopCause.EVICTED, 70 * SECOND),
+                                new ExplainedCall.Start(
+                                        StartCause.DEMAND,
+                                        PlacementPolicy.LEAST_LOADED,
+                                        SECOND,
+                                        3,
+                                        512,
+                                        0,
+                                        0,
+                                        false),
+                                "shop",
+                                "f",
+                                "w1"))
+                .answers();
+    }
+
+    @Test
+    void shouldSayWhyQueuedWhyColdWhyThereAndWhoseBooking() {
+        final Map<String, String> story =
+                story(InvocationState.COMPLETED, PlacementKind.COLD, RejectReason.NONE);
+        assertEquals("booked COLD on w1 after 2 s, the booking is over", story.get("outcome"));
+        assertEquals(
+                "TENANT_CONCURRENCY, tenant shop has 5 of 5 in flight", story.get("why queued"));
+        assertTrue(story.get("why cold").contains("60 s before, evicted"), story::toString);
+        assertTrue(
+                story.get("why this worker").contains("none was at hand in zone 2"),
+                story::toString);
+        assertTrue(
+                story.get("its sandbox").contains("of 3 workers policy least-loaded"),
+                story::toString);
+        assertTrue(
+                story.get("booking")
+                        .startsWith(
+                                "client 7 held the slot for 5 s; runs as its worker last told: 40, lately 2.5 ms each"),
+                story::toString);
+    }
+
+    @Test
+    void shouldSayWhatACallWaitedForAtItsDeadline() {
+        final Map<String, String> story =
+                story(InvocationState.REJECTED, PlacementKind.NONE, RejectReason.DEADLINE);
+        assertEquals(
+                List.of("call", "outcome", "it found", "why refused", "what helps"),
+                List.copyOf(story.keySet()));
+        assertEquals("refused after 7 s, it did not run", story.get("outcome"));
+        assertEquals(
+                "DEADLINE while it waited: TENANT_CONCURRENCY, tenant shop has 5 of 5 in flight",
+                story.get("why refused"));
+    }
+
+    @Test
+    void shouldReadIdsAsItPrintsThemAndTakeShortNumbersForNames() {
+        for (final CallId id :
+                List.of(CallId.of(ID), CallId.of(Long.MAX_VALUE), new CallId(0, ID, 4_095, 9))) {
+            assertEquals(id, CallId.parse(id.toString()));
+        }
+        assertNull(CallId.parse("2026"));
+        assertNull(CallId.parse("1.2.3"));
+    }
+}
