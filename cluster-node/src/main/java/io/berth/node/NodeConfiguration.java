@@ -123,13 +123,7 @@ public record NodeConfiguration(
                         : keys(keysFile.toAbsolutePath().normalize());
         final int logTerm =
                 properties.termLength("berth.log.term", profile.logTermLength, 1 << 20, 256 << 20);
-        final int segment =
-                properties.termLength(
-                        "berth.archive.segment", Math.max(16 << 20, logTerm), 1 << 20, 1 << 30);
-        if (segment < logTerm) {
-            throw new ConfigurationException(
-                    "berth.archive.segment must not be below berth.log.term");
-        }
+        final int segment = segmentLength(properties, logTerm);
         final NodeConfiguration configuration =
                 new NodeConfiguration(
                         nodeId,
@@ -167,6 +161,17 @@ public record NodeConfiguration(
         }
         properties.refuseUnknown(OUR_PREFIX);
         return configuration;
+    }
+
+    private static int segmentLength(final ProcessProperties properties, final int logTerm) {
+        final int segment =
+                properties.termLength(
+                        "berth.archive.segment", Math.max(16 << 20, logTerm), 1 << 20, 1 << 30);
+        if (segment < logTerm) {
+            throw new ConfigurationException(
+                    "berth.archive.segment must not be below berth.log.term");
+        }
+        return segment;
     }
 
     private static long sessionTimeoutNs(final ProcessProperties properties) {
