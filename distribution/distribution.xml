@@ -12,8 +12,9 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../ops-scripts/src/main/dist/conf</directory>
-      <outputDirectory>conf</outputDirectory>
+      <directory>${project.basedir}/../ops-scripts/src/main/dist</directory>
+      <excludes><exclude>bin/**</exclude></excludes>
+      <outputDirectory></outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>

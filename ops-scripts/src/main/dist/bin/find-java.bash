@@ -1,4 +1,4 @@
-# Finds a Java runtime. Sourced by bin/berth of the distribution and by ops-scripts/berth; defines functions, runs nothing.
+# Finds a Java runtime. Sourced by the scripts beside it and by ops-scripts/berth; defines functions, runs nothing.
 # shellcheck shell=bash
 
 readonly BERTH_MINIMUM_JAVA=17
@@ -49,4 +49,18 @@ find_java_home() {
   done < <(java_candidates)
   [[ -n "$best" ]] || return 1
   printf '%s' "$best"
+}
+
+# The Java home to run with: BERTH_JAVA_HOME, or the newest one. Says why and fails with 2 when there is none.
+runtime_home() {
+  local java_home=${BERTH_JAVA_HOME:-}
+  if [[ -z "$java_home" ]] && ! java_home=$(find_java_home jre); then
+    printf 'berth: no Java %s or newer found (looked at JAVA_HOME, PATH and /usr/lib/jvm)\n' "$BERTH_MINIMUM_JAVA" >&2
+    return 2
+  fi
+  if [[ ! -x "$java_home/bin/java" ]]; then
+    printf 'berth: no java in %s\n' "$java_home" >&2
+    return 2
+  fi
+  printf '%s' "$java_home"
 }

@@ -1,5 +1,6 @@
 package io.berth.node;
 
+import io.berth.placement.CellOverview;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,6 +48,13 @@ public final class ControlClient implements NodeControl {
     /** Where it asks. */
     public String address() {
         return address;
+    }
+
+    /** The cell as this node has it. */
+    public CellOverview overview() throws IOException {
+        try (InputStream in = open("/overview", REPORT_MS)) {
+            return OverviewJson.read(in);
+        }
     }
 
     /** Who the node is, and its counters. */

@@ -2,7 +2,9 @@ package io.berth.node;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.berth.cluster.ServiceWindow;
 import io.berth.metrics.HttpServers;
+import io.berth.placement.CellOverview;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
@@ -45,6 +47,7 @@ final class ControlServer implements AutoCloseable {
                     new ArrayBlockingQueue<>(CONNECTIONS),
                     ControlServer::newThread);
     private volatile NodeAccess access;
+    private volatile ServiceWindow service;
     private HttpServer server;
 
     /** What runs the node. */
@@ -98,6 +101,11 @@ final class ControlServer implements AutoCloseable {
         access = running;
     }
 
+    /** Tells of the cell by the service that now runs. */
+    void watch(final ServiceWindow running) {
+        service = running;
+    }
+
     private static Thread newThread(final Runnable work) {
         final Thread thread = new Thread(work, "berth-control");
         thread.setDaemon(true);
@@ -128,6 +136,7 @@ final class ControlServer implements AutoCloseable {
         final String argument = exchange.getRequestURI().getQuery();
         switch (exchange.getRequestURI().getPath()) {
             case "/report" -> answer(exchange, report().toFields());
+            case "/overview" -> overview(exchange);
             case "/disk" -> answer(exchange, node.disk().toFields());
             case "/snapshots" ->
                     answer(
@@ -157,6 +166,17 @@ final class ControlServer implements AutoCloseable {
                             HttpURLConnection.HTTP_NOT_FOUND,
                             "its version does not know this request");
         }
+    }
+
+    private void overview(final HttpExchange exchange) throws IOException {
+        final CellOverview overview = service == null ? null : service.overview();
+        if (overview == null) {
+            throw new IOException("its service had no time");
+        }
+        final byte[] json = OverviewJson.write(overview);
+        exchange.getResponseHeaders().set("Content-Type", "application/json");
+        exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, json.length);
+        exchange.getResponseBody().write(json);
     }
 
     private NodeReport report() {

@@ -174,6 +174,7 @@ public final class NodeLauncher {
         try {
             control.admitBy(context.access());
             monitor.watch(context.window());
+            control.watch(context.window());
             log(out, "ready");
             out.flush();
             awaitEnd();

@@ -90,7 +90,7 @@ final class NodeMonitor implements Monitored {
     /**
      * @return null: there is none now.
      */
-    CellOverview overview() {
+    private CellOverview overview() {
         final ServiceWindow window = service;
         return window == null ? null : window.overview();
     }

@@ -12,8 +12,11 @@ import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.InvocationsCommand;
 import io.berth.ops.command.InvokeCommand;
 import io.berth.ops.command.KeysCommand;
+import io.berth.ops.command.NodeCommand;
 import io.berth.ops.command.PolicyCommand;
 import io.berth.ops.command.TenantsCommand;
+import io.berth.ops.command.TopCommand;
+import io.berth.ops.command.WorkerCommand;
 import io.berth.ops.command.WorkersCommand;
 import io.berth.ops.command.ZonesCommand;
 import io.berth.ops.output.Errors;
@@ -55,6 +58,9 @@ import picocli.CommandLine.ParameterException;
     InvocationsCommand.class,
     InvokeCommand.class,
     ExplainCommand.class,
+    TopCommand.class,
+    NodeCommand.class,
+    WorkerCommand.class,
     DoctorCommand.class,
     HelpCommand.class
 })
@@ -73,6 +79,9 @@ public final class BerthCommand {
                     "invocations",
                     "invoke",
                     "explain",
+                    "top",
+                    "node",
+                    "worker",
                     "soak",
                     "replay",
                     "failover",

@@ -28,6 +28,9 @@ class LeanInstallTest {
                         "invocations",
                         "invoke",
                         "explain",
+                        "top",
+                        "node",
+                        "worker",
                         "doctor",
                         "help"),
                 List.copyOf(

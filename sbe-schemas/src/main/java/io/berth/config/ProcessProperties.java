@@ -62,7 +62,8 @@ public final class ProcessProperties {
         return load(path, System.getenv(), System.getProperties());
     }
 
-    static ProcessProperties load(
+    /** With these overrides in place of those of this process. */
+    public static ProcessProperties load(
             final Path path, final Map<String, String> environment, final Properties system) {
         try {
             final SettingsFile settings = new SettingsFile(TextFile.lines(path, MAX_FILE_LENGTH));

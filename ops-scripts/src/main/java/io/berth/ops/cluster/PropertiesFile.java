@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * Writes properties files that people read and change: in order, without escapes that a person
  * would not write. Lines that need no other value stay as they are.
  */
-final class PropertiesFile {
+public final class PropertiesFile {
     private PropertiesFile() {}
 
     /** What a file has; nothing where there is none. */
@@ -40,7 +40,8 @@ final class PropertiesFile {
     }
 
     /** Has a file say these values, beside all else that it says. */
-    static void update(final Path file, final Map<String, String> properties) throws IOException {
+    public static void update(final Path file, final Map<String, String> properties)
+            throws IOException {
         final Map<String, String> stored = read(file);
         final Map<String, String> left = new LinkedHashMap<>(properties);
         left.entrySet().removeIf(entry -> entry.getValue().equals(stored.get(entry.getKey())));
@@ -48,7 +49,7 @@ final class PropertiesFile {
             return;
         }
         final List<String> lines = new ArrayList<>();
-        if (!stored.isEmpty()) {
+        if (Files.isRegularFile(file)) {
             lines.addAll(Files.readAllLines(file));
             lines.removeIf(line -> left.containsKey(line.strip().split("[=:\\s]", 2)[0]));
         }

@@ -11,6 +11,7 @@ import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;
+import io.berth.placement.CellOverview;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.time.Duration;
@@ -206,5 +207,16 @@ public final class RemoteCluster implements ClusterNodes {
     @Override
     public boolean await(final Duration limit, final BooleanSupplier condition) {
         return Await.until(limit, INTERVAL, condition);
+    }
+
+    /** Of all nodes, by their ids. */
+    Map<Integer, CounterFile> counters() {
+        final Map<Integer, CounterFile> all = new TreeMap<>();
+        atOnce(ids(), id -> Map.of(id, counters(id))).forEach(all::putAll);
+        return all;
+    }
+
+    CellOverview overview(final int node) throws IOException {
+        return nodes.get(node).client().overview();
     }
 }

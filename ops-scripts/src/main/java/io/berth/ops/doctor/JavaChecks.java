@@ -50,7 +50,7 @@ final class JavaChecks {
         if (arguments.stream().noneMatch(text -> text.contains("jdk.internal.misc"))) {
             return Finding.fail(
                     found + " without --add-opens java.base/jdk.internal.misc",
-                    "the options of docs/install.md",
+                    "the options of berth-service",
                     "--add-opens java.base/jdk.internal.misc=ALL-UNNAMED");
         }
         final List<String> missing = new ArrayList<>();

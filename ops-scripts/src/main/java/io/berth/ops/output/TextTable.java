@@ -45,8 +45,14 @@ public final class TextTable<T> {
 
     /** Prints headings and rows. */
     public void print(final PrintStream out) {
-        IntStream.rangeClosed(0, items.size())
+        lines().forEach(out::println);
+    }
+
+    /** Headings and rows. */
+    public List<String> lines() {
+        return IntStream.rangeClosed(0, items.size())
                 .mapToObj(row -> columns.stream().map(column -> column.get(row)).toList())
-                .forEach(cells -> out.println(String.join(GAP, cells).stripTrailing()));
+                .map(cells -> String.join(GAP, cells).stripTrailing())
+                .toList();
     }
 }

@@ -1,8 +1,11 @@
 package io.berth.fuzz;
 
+import io.berth.client.CallId;
 import io.berth.client.transport.IngressEndpoints;
 import io.berth.client.transport.PayloadChannels;
 import io.berth.ops.CommandLines;
+import io.berth.ops.UserError;
+import io.berth.ops.install.HostAddress;
 import io.berth.proof.simulate.PolicyPair;
 import io.berth.wire.Endpoints;
 import io.berth.wire.LabelText;
@@ -28,7 +31,10 @@ public final class CommandLineTarget {
                 case 1 -> IngressEndpoints.parse(text);
                 case 2 -> LabelText.isValid(text);
                 case 3 -> PolicyPair.list(text, PolicyPair.of("hybrid", "fixed"));
-                default -> endpoint(text);
+                default -> {
+                    endpoint(text);
+                    callAndHost(text);
+                }
             }
         } catch (final ParameterException | IllegalArgumentException refused) {
             Findings.checkOneLine(refused);
@@ -43,6 +49,18 @@ public final class CommandLineTarget {
                     PayloadChannels.answerControl(text)
                             .equals(text.substring(0, colon + 1) + (port + 1)),
                     "no control address of " + text);
+        }
+    }
+
+    private static void callAndHost(final String text) {
+        CallId.parse(text);
+        try {
+            final HostAddress address = HostAddress.read("--nodes", text, 1);
+            Findings.check(
+                    address.equals(HostAddress.read("--nodes", address.toString(), 2)),
+                    "not read as it is printed: " + address);
+        } catch (final UserError refused) {
+            Findings.checkOneLine(refused);
         }
     }
 }

@@ -1,0 +1,209 @@
+# For "promtool test rules". Each alert fires for the cell "bad" and not for the cell "good".
+rule_files:
+  - ../../../../ops-scripts/src/main/dist/monitoring/alerts.yml
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{cell="bad", instance="a", job="berth-node"}', values: '0+0x60'}
+      - {series: 'up{cell="good", instance="a", job="berth-node"}', values: '1+0x60'}
+      - {series: 'berth_node_leader{cell="good", instance="a"}', values: '1+0x60'}
+    alert_rule_test:
+      - alertname: BerthNoLeader
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: critical, cell: bad}
+            exp_annotations: {summary: "No node leads, so nothing is placed. Start the nodes that are down."}
+  - interval: 1m
+    input_series:
+      - {series: 'up{cell="bad", instance="a", job="berth-node"}', values: '0+0x60'}
+      - {series: 'up{cell="good", instance="a", job="berth-node"}', values: '1+0x59 0'}
+    alert_rule_test:
+      - alertname: BerthProcessDown
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a, job: berth-node}
+            exp_annotations: {summary: "a does not answer. Start it, or replace its host."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_node_ready{cell="bad", instance="a"}', values: '0+0x60'}
+      - {series: 'berth_node_ready{cell="good", instance="a"}', values: '1+0x58 0 0'}
+    alert_rule_test:
+      - alertname: BerthNodeNotReady
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "a neither leads nor follows without lag. Its /ready says why."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_node_commit_position_bytes{cell="bad", instance="a"}', values: '0+5x60'}
+      - {series: 'berth_node_commit_position_bytes{cell="good", instance="a"}', values: '0+10x60'}
+      - {series: 'berth_node_commit_position_bytes{cell="bad", instance="b"}', values: '5+10x60'}
+      - {series: 'berth_node_commit_position_bytes{cell="good", instance="b"}', values: '5+10x60'}
+    alert_rule_test:
+      - alertname: BerthNodeBehind
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "a is minutes behind in the log. Look at its disk and network."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_node_elections_total{cell="bad", instance="a"}', values: '0+1x60'}
+      - {series: 'berth_node_elections_total{cell="good", instance="a"}', values: '1+0x55 3+0x4'}
+    alert_rule_test:
+      - alertname: BerthFrequentElections
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad}
+            exp_annotations: {summary: "The leader changes often. Look for lost packets and short processors."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_node_disk_level{cell="bad", instance="a"}', values: '1+0x60'}
+      - {series: 'berth_node_disk_level{cell="good", instance="a"}', values: '0+0x60'}
+    alert_rule_test:
+      - alertname: BerthDiskShort
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "a is short of disk. Make room."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_node_disk_level{cell="bad", instance="a"}', values: '2+0x60'}
+      - {series: 'berth_node_disk_level{cell="good", instance="a"}', values: '1+0x60'}
+    alert_rule_test:
+      - alertname: BerthDiskFull
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: critical, cell: bad, instance: a}
+            exp_annotations: {summary: "a has calls held back while it leads. Make room on its disk."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_node_state_went_back{cell="bad", instance="a"}', values: '0+0x60'}
+      - {series: 'berth_node_state_went_back{cell="good", instance="a"}', values: '0+0x60'}
+      - {series: 'berth_node_cell_held{cell="bad", instance="a"}', values: '1+0x60'}
+      - {series: 'berth_node_cell_held{cell="good", instance="a"}', values: '0+0x60'}
+    alert_rule_test:
+      - alertname: BerthEpochNeeded
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: critical, cell: bad}
+            exp_annotations: {summary: "The state was restored or went back. See berth cluster status."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_node_internal_errors_total{cell="bad", instance="a"}', values: '1+0x60'}
+      - {series: 'berth_node_internal_errors_total{cell="good", instance="a"}', values: '0+0x60'}
+    alert_rule_test:
+      - alertname: BerthInternalError
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: critical, cell: bad, instance: a}
+            exp_annotations: {summary: "a met a fault in the program. Keep its log and report it."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_node_backup_timestamp_seconds{cell="bad", instance="a"}', values: '0+0x60'}
+      - {series: 'berth_node_backup_timestamp_seconds{cell="good", instance="a"}', values: '0+60x60'}
+      - {series: 'berth_node_backup_interval_seconds{cell="bad", instance="a"}', values: '600+0x60'}
+      - {series: 'berth_node_backup_interval_seconds{cell="good", instance="a"}', values: '600+0x60'}
+    alert_rule_test:
+      - alertname: BerthBackupOverdue
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "a has no recent backup. Its log says why."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_workers{cell="bad", instance="a", state="active"}', values: '0+0x60'}
+      - {series: 'berth_workers{cell="good", instance="a", state="active"}', values: '1+0x60'}
+    alert_rule_test:
+      - alertname: BerthNoWorkers
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: critical, cell: bad}
+            exp_annotations: {summary: "No worker takes calls. See berth workers list."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_worker_ready{cell="bad", instance="a"}', values: '0+0x60'}
+      - {series: 'berth_worker_ready{cell="good", instance="a"}', values: '1+0x60'}
+    alert_rule_test:
+      - alertname: BerthWorkerNotReady
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "The cell has not taken in a. Its log says why."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_worker_stuck_sandboxes{cell="bad", instance="a"}', values: '1+0x60'}
+      - {series: 'berth_worker_stuck_sandboxes{cell="good", instance="a"}', values: '0+0x60'}
+    alert_rule_test:
+      - alertname: BerthSandboxStuck
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "A run on a ignores its time limit. Mend the function and restart the worker."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_worker_bad_mac_total{cell="bad", instance="a"}', values: '0+1x60'}
+      - {series: 'berth_worker_bad_mac_total{cell="good", instance="a"}', values: '4+0x60'}
+    alert_rule_test:
+      - alertname: BerthWrongKeys
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "a has placements without the right key. See berth keys list."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_calls_refused_total{cell="bad", instance="a"}', values: '0+6x60'}
+      - {series: 'berth_calls_refused_total{cell="good", instance="a"}', values: '0+4x60'}
+      - {series: 'berth_calls_placed_total{cell="bad", instance="a"}', values: '0+100x60'}
+      - {series: 'berth_calls_placed_total{cell="good", instance="a"}', values: '0+100x60'}
+    alert_rule_test:
+      - alertname: BerthCallsRefused
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad}
+            exp_annotations: {summary: "More than one request is refused for 20 that are placed. See berth top."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_call_wait_seconds_bucket{cell="bad", instance="a", le="1.0"}', values: '0+80x60'}
+      - {series: 'berth_call_wait_seconds_bucket{cell="good", instance="a", le="1.0"}', values: '0+95x60'}
+      - {series: 'berth_call_wait_seconds_bucket{cell="bad", instance="a", le="2.5"}', values: '0+100x60'}
+      - {series: 'berth_call_wait_seconds_bucket{cell="good", instance="a", le="2.5"}', values: '0+100x60'}
+      - {series: 'berth_call_wait_seconds_bucket{cell="bad", instance="a", le="+Inf"}', values: '0+100x60'}
+      - {series: 'berth_call_wait_seconds_bucket{cell="good", instance="a", le="+Inf"}', values: '0+100x60'}
+    alert_rule_test:
+      - alertname: BerthCallsWait
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad}
+            exp_annotations: {summary: "A tenth of the calls waits for more than a second. See berth top."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_calls_ended_total{cell="bad", instance="a", end="lost"}', values: '0+0x58 1 1'}
+      - {series: 'berth_calls_ended_total{cell="good", instance="a", end="lost"}', values: '3+0x60'}
+    alert_rule_test:
+      - alertname: BerthCallsLost
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad}
+            exp_annotations: {summary: "Calls were lost with their worker. Its log says why it ended."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_function_failed_starts{cell="bad", instance="a", tenant="t", function="f"}', values: '3+0x60'}
+      - {series: 'berth_function_failed_starts{cell="good", instance="a", tenant="t", function="f"}', values: '0+0x60'}
+    alert_rule_test:
+      - alertname: BerthStartsFail
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, tenant: t, function: f}
+            exp_annotations: {summary: "Sandboxes of t/f do not start. See berth functions describe."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_tenant_in_flight{cell="bad", instance="a", tenant="t"}', values: '95+0x60'}
+      - {series: 'berth_tenant_in_flight{cell="good", instance="a", tenant="t"}', values: '85+0x60'}
+      - {series: 'berth_tenant_concurrency_limit{cell="bad", instance="a", tenant="t"}', values: '100+0x60'}
+      - {series: 'berth_tenant_concurrency_limit{cell="good", instance="a", tenant="t"}', values: '100+0x60'}
+    alert_rule_test:
+      - alertname: BerthTenantNearLimit
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, tenant: t}
+            exp_annotations: {summary: "Tenant t is near its limit. See berth tenants list."}

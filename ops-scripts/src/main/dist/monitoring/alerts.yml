@@ -1,0 +1,114 @@
+# Alert rules for Prometheus. Critical: calls fail or the state is in doubt. Warning: look today.
+groups:
+  - name: berth
+    rules:
+      - alert: BerthNoLeader
+        expr: (max by (cell) (berth_node_leader) or max by (cell) (0 * up{job="berth-node"})) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node leads, so nothing is placed. Start the nodes that are down."
+      - alert: BerthProcessDown
+        expr: up{job=~"berth-node|berth-worker"} == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer. Start it, or replace its host."
+      - alert: BerthNodeNotReady
+        expr: berth_node_ready == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} neither leads nor follows without lag. Its /ready says why."
+      - alert: BerthNodeBehind
+        expr: berth_node_commit_position_bytes < on (cell) group_left max by (cell) (berth_node_commit_position_bytes offset 2m)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is minutes behind in the log. Look at its disk and network."
+      - alert: BerthFrequentElections
+        expr: max by (cell) (increase(berth_node_elections_total[15m])) > 5
+        labels: {severity: warning}
+        annotations:
+          summary: "The leader changes often. Look for lost packets and short processors."
+      - alert: BerthDiskShort
+        expr: berth_node_disk_level == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is short of disk. Make room."
+      - alert: BerthDiskFull
+        expr: berth_node_disk_level == 2
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has calls held back while it leads. Make room on its disk."
+      - alert: BerthEpochNeeded
+        expr: max by (cell) (berth_node_state_went_back + berth_node_cell_held) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The state was restored or went back. See berth cluster status."
+      - alert: BerthInternalError
+        expr: berth_node_internal_errors_total > 0 or berth_worker_double_granted_total > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} met a fault in the program. Keep its log and report it."
+      - alert: BerthBackupOverdue
+        expr: time() - berth_node_backup_timestamp_seconds > 2 * (berth_node_backup_interval_seconds > 0)
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has no recent backup. Its log says why."
+      - alert: BerthNoWorkers
+        expr: sum by (cell) (berth_workers{state="active"}) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No worker takes calls. See berth workers list."
+      - alert: BerthWorkerNotReady
+        expr: berth_worker_ready == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cell has not taken in {{ $labels.instance }}. Its log says why."
+      - alert: BerthSandboxStuck
+        expr: berth_worker_stuck_sandboxes > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A run on {{ $labels.instance }} ignores its time limit. Mend the function and restart the worker."
+      - alert: BerthWrongKeys
+        expr: rate(berth_worker_bad_mac_total[5m]) > 0 or rate(berth_node_keys_missing_total[5m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has placements without the right key. See berth keys list."
+      - alert: BerthCallsRefused
+        expr: sum by (cell) (rate(berth_calls_refused_total[5m])) > 0.05 * sum by (cell) (rate(berth_calls_placed_total[5m]))
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "More than one request is refused for 20 that are placed. See berth top."
+      - alert: BerthCallsWait
+        expr: histogram_quantile(0.9, sum by (cell, le) (rate(berth_call_wait_seconds_bucket[5m]))) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A tenth of the calls waits for more than a second. See berth top."
+      - alert: BerthCallsLost
+        expr: sum by (cell) (increase(berth_calls_ended_total{end="lost"}[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Calls were lost with their worker. Its log says why it ended."
+      - alert: BerthStartsFail
+        expr: max by (cell, tenant, function) (berth_function_failed_starts) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Sandboxes of {{ $labels.tenant }}/{{ $labels.function }} do not start. See berth functions describe."
+      - alert: BerthTenantNearLimit
+        expr: max by (cell, tenant) (berth_tenant_in_flight / berth_tenant_concurrency_limit) > 0.9
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Tenant {{ $labels.tenant }} is near its limit. See berth tenants list."

@@ -1,0 +1,97 @@
+package io.berth.ops.cluster;
+
+import io.berth.ops.output.Errors;
+import io.berth.placement.CellOverview;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * A cell at one moment, as the control services of its nodes tell it: that costs no session and no
+ * entry of the log.
+ *
+ * @param leader null: none leads.
+ * @param cell null: no leader has told.
+ * @param problems of the nodes, a line each.
+ */
+public record CellLook(
+        Instant time,
+        List<NodeView> nodes,
+        NodeView leader,
+        CellOverview cell,
+        List<String> problems) {
+    /** The nodes are asked a moment apart, in which a busy log grows. */
+    private static final long LAG_BYTES = 8 << 20;
+
+    /** Asks all nodes; one that does not answer is a problem, and no failure. */
+    public static CellLook at(final RemoteCluster cluster) {
+        final Map<Integer, CounterFile> counters = cluster.counters();
+        final List<NodeView> nodes = new ArrayList<>();
+        counters.forEach((id, its) -> nodes.add(NodeView.of(id, its != CounterFile.NONE, its)));
+        final NodeView leader =
+                nodes.stream()
+                        .filter(NodeView::isLeader)
+                        .max(Comparator.comparingLong(NodeView::term))
+                        .orElse(null);
+        final List<String> problems = new ArrayList<>();
+        CellOverview cell = null;
+        if (leader == null) {
+            problems.add("no node leads: nothing is placed");
+        } else {
+            try {
+                cell = cluster.overview(leader.node());
+            } catch (final IOException ex) {
+                problems.add("the leader does not tell of the cell: " + Errors.reason(ex));
+            }
+            final CounterFile its = counters.get(leader.node());
+            if (its.labelled("berth-proven-back").orElse(0) > 0
+                    || its.labelled("berth-cell-held").orElse(0) > 0) {
+                problems.add("the state was restored or went back: see 'berth cluster status'");
+            }
+        }
+        for (final NodeView node : nodes) {
+            if (node.running()) {
+                problemsOf(
+                        node,
+                        leader,
+                        counters.get(node.node()),
+                        line -> problems.add("node " + node.node() + " " + line));
+            } else {
+                problems.add(cluster.whyDown(node.node()));
+            }
+        }
+        return new CellLook(Instant.now(), nodes, leader, cell, problems);
+    }
+
+    private static void problemsOf(
+            final NodeView node,
+            final NodeView leader,
+            final CounterFile counters,
+            final Consumer<String> problems) {
+        if (leader != null && !node.isSettled()) {
+            problems.accept("does not follow yet");
+        } else if (leader != null && leader.commitPosition() - node.commitPosition() > LAG_BYTES) {
+            problems.accept(
+                    "lags by "
+                            + (leader.commitPosition() - node.commitPosition() >> 20)
+                            + " MiB of the log");
+        }
+        if (node.diskLevel() > 0) {
+            problems.accept("has only " + (node.diskFree() >> 20) + " MiB free on its disk");
+        }
+        if (node.internalErrors() > 0) {
+            problems.accept("had internal errors: see its log");
+        }
+        final long intervalS = counters.labelled("berth-backup-interval").orElse(0);
+        final long newestS = counters.labelled("berth-backup-time").orElse(0);
+        final boolean hasTried =
+                newestS > 0 || counters.labelled("berth-backup-failures").orElse(0) > 0;
+        if (intervalS > 0 && hasTried && Instant.now().getEpochSecond() - newestS > 2 * intervalS) {
+            problems.accept("has no recent backup: see its log");
+        }
+    }
+}

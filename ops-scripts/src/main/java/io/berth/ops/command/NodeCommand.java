@@ -1,0 +1,155 @@
+package io.berth.ops.command;
+
+import io.berth.metrics.HttpAddress;
+import io.berth.node.NodeAccess;
+import io.berth.node.NodeConfiguration;
+import io.berth.ops.Subcommands;
+import io.berth.ops.install.HostAddress;
+import io.berth.ops.install.HostSettings;
+import io.berth.wire.Identity;
+import io.berth.wire.PublicKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code berth node …}. */
+@Command(
+        name = "node",
+        description = "Sets this host up as a node.",
+        synopsisSubcommandLabel = "COMMAND")
+@Subcommands({NodeCommand.InitCommand.class, HelpCommand.class})
+public final class NodeCommand {
+    /** {@code berth node init}. */
+    @Command(
+            name = "init",
+            description = {
+                "Writes settings and key of a node, and says what to open in the firewall.",
+                "Type the same line on the host of every node, also on one that replaces a dead host. It starts nothing and deletes nothing."
+            })
+    static final class InitCommand extends SetUpCommand {
+        private static final int PORTS = 5;
+        private static final String ID = "berth.node.id";
+
+        @Option(
+                names = "--nodes",
+                required = true,
+                paramLabel = "HOST[:PORT],…",
+                description =
+                        "Addresses of all nodes, in the same order on each. A node takes five ports from PORT on (default: 20110).")
+        private String addresses;
+
+        @Option(
+                names = "--id",
+                paramLabel = "N",
+                description =
+                        "Place of this node in that list, from 0 (default: that of this host's address).")
+        private Integer id;
+
+        @Option(
+                names = "--operator",
+                paramLabel = "PUBLIC-KEY",
+                description = "The first operator of a new cell, as 'berth keys make' prints it.")
+        private String operator;
+
+        @Option(
+                names = "--open",
+                description = "Without an operator: whoever reaches a new cell may do everything.")
+        private boolean open;
+
+        InitCommand() {
+            super("node");
+        }
+
+        @Override
+        void setUp(final HostSettings settings) throws IOException {
+            final List<HostAddress> nodes = HostAddress.parseAll("--nodes", addresses, NODE_PORT);
+            Checks.check(
+                    nodes.stream().flatMap(node -> ports(node).stream()).distinct().count()
+                            == PORTS * nodes.size(),
+                    "--nodes: two have the same address; on one host their ports must be 5 apart");
+            Checks.check(operator == null || !open, "--operator and --open exclude each other");
+            Checks.check(
+                    operator != null || open || !settings.isNew(),
+                    "--operator is missing: the public key that 'berth keys make' prints on the operator's machine");
+            final int place = place(nodes);
+            Checks.check(
+                    settings.stored(ID) == null
+                            || settings.stored(ID).equals(Integer.toString(place)),
+                    file()
+                            + " is of node "
+                            + settings.stored(ID)
+                            + ", not "
+                            + place
+                            + ": keep the order of --nodes");
+            final HostAddress self = nodes.get(place);
+            settings.set(ID, place, null);
+            settings.set(
+                    "berth.cluster.members",
+                    IntStream.range(0, nodes.size())
+                            .mapToObj(node -> node + "," + HostAddress.join(ports(nodes.get(node))))
+                            .collect(Collectors.joining("|")),
+                    null);
+            directory(settings, "berth.node.dir", "");
+            settings.set(
+                    "berth.keys.operator",
+                    operator == null ? null : PublicKey.parse(operator),
+                    null);
+            final String served = settings.set(HttpAddress.KEY, http, self.plus(1));
+            checkChanges(settings);
+            write(settings, NodeConfiguration::load);
+            final Path data = NodeConfiguration.load(file()).nodeDir();
+            HostSettings.makeForService(data);
+            final Path key = data.resolve(NodeAccess.KEY_FILE);
+            Identity.loadOrMake(key);
+            HostSettings.giveToService(key);
+            out.printf(
+                    "node %s of %s at %s; its key and data: %s%n", place, nodes.size(), self, data);
+            printFirewall(
+                    served,
+                    new Opening(
+                            "UDP",
+                            "" + self.port(),
+                            "nodes, workers, clients, operators",
+                            "sessions"),
+                    new Opening(
+                            "UDP",
+                            (self.port() + 1)
+                                    + "-"
+                                    + (self.port() + PORTS - 1)
+                                    + ", "
+                                    + ephemeralPorts(),
+                            hosts(nodes),
+                            "the log"),
+                    new Opening("TCP", "" + self.port(), "operators", "berth cluster, berth top"));
+            out.printf("%nCheck the host:%n  berth doctor --config %s%n", quoted(file()));
+            printStart(settings);
+            out.printf(
+                    "%nA new cell begins once all its nodes run. Then, as its operator:%n  berth cluster status --ingress %s%n",
+                    quoted(HostAddress.join(nodes)));
+        }
+
+        private static List<HostAddress> ports(final HostAddress node) {
+            return IntStream.range(0, PORTS).mapToObj(node::plus).toList();
+        }
+
+        private int place(final List<HostAddress> nodes) {
+            if (id != null) {
+                Checks.check(
+                        id >= 0 && id < nodes.size(),
+                        "--id is 0 to " + (nodes.size() - 1) + ", not " + id);
+                return id;
+            }
+            final List<HostAddress> here = nodes.stream().filter(HostAddress::isHere).toList();
+            Checks.check(
+                    here.size() == 1,
+                    "this host has "
+                            + (here.isEmpty() ? "none" : here.size())
+                            + " of the addresses in --nodes: mend them, or say by --id which node it is");
+            return nodes.indexOf(here.get(0));
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package io.berth.ops.command;
+
+import io.berth.config.ConfigurationException;
+import io.berth.node.NodeStartException;
+import io.berth.ops.UserError;
+import io.berth.ops.install.HostAddress;
+import io.berth.ops.install.HostSettings;
+import io.berth.ops.output.Errors;
+import io.berth.ops.output.TextTable;
+import io.berth.worker.WorkerStartException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/** What {@code node init} and {@code worker join} share. */
+abstract class SetUpCommand extends WritingCommand {
+    static final int NODE_PORT = 20_110;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "The settings to write (default: node.properties or worker.properties in /etc/berth).")
+    private Path config;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Where it keeps its data (default: node or worker in /var/lib/berth).")
+    private Path data;
+
+    @Option(
+            names = "--http",
+            paramLabel = "HOST:PORT",
+            description =
+                    "Where it serves /metrics, /live and /ready (default: its address, with port 20111 on a node and 20210 on a worker).")
+    String http;
+
+    @Option(
+            names = "--update",
+            description = "Replace values that the settings have already. All others stay.")
+    private boolean update;
+
+    private final String kind;
+
+    /** A line of the firewall. */
+    record Opening(String protocol, String ports, String from, String use) {}
+
+    SetUpCommand(final String kind) {
+        this.kind = kind;
+    }
+
+    /** Sets the values, has them written and says what comes next. */
+    abstract void setUp(HostSettings settings) throws IOException;
+
+    @Override
+    public final void run() {
+        try {
+            setUp(new HostSettings(file()));
+        } catch (final AccessDeniedException ex) {
+            throw new UserError(
+                    "no permission for "
+                            + ex.getFile()
+                            + ": run this as root, or give --config and --data",
+                    ex);
+        } catch (final FileAlreadyExistsException ex) {
+            throw new UserError(ex.getFile() + " is not a directory", ex);
+        } catch (final IOException
+                | IllegalArgumentException
+                | ConfigurationException
+                | NodeStartException
+                | WorkerStartException ex) {
+            throw new UserError(Errors.reason(ex), ex);
+        }
+    }
+
+    final Path file() {
+        return config == null
+                ? Path.of("/etc/berth", kind + ".properties")
+                : config.toAbsolutePath().normalize();
+    }
+
+    /** Sets a key to a directory within that of the data. */
+    final Path directory(final HostSettings settings, final String key, final String name) {
+        return Path.of(
+                settings.set(
+                        key,
+                        data == null ? null : data.toAbsolutePath().normalize().resolve(name),
+                        Path.of("/var/lib/berth", kind, name)));
+    }
+
+    /** Before anything is made. */
+    final void checkChanges(final HostSettings settings) {
+        Checks.check(
+                update || settings.changes().isEmpty(),
+                file()
+                        + " has other values; --update sets "
+                        + String.join(", ", settings.changes()));
+    }
+
+    final void write(final HostSettings settings, final Consumer<Path> check) throws IOException {
+        settings.write(check);
+        settings.changes().forEach(change -> out.println("changed: " + change));
+        out.println("settings: " + file());
+    }
+
+    final void printFirewall(final String httpAddress, final Opening... own) {
+        final List<Opening> all = new ArrayList<>(List.of(own));
+        if (!httpAddress.isEmpty()) {
+            all.add(
+                    new Opening(
+                            "TCP",
+                            httpAddress.replaceAll(".*:|/", ""),
+                            "monitoring",
+                            "/metrics, /live, /ready; asks for no key"));
+        }
+        out.printf("%nOpen in this host's firewall, and nothing to the public:%n");
+        TextTable.of(all)
+                .column("PROTOCOL", Opening::protocol)
+                .column("PORTS", Opening::ports)
+                .column("FROM", Opening::from)
+                .column("FOR", Opening::use)
+                .print(out);
+    }
+
+    /** From which the kernel gives ports to sockets that ask for none. */
+    static String ephemeralPorts() {
+        try (BufferedReader range =
+                Files.newBufferedReader(Path.of("/proc/sys/net/ipv4/ip_local_port_range"))) {
+            return range.readLine().strip().replaceAll("\\s+", "-");
+        } catch (final IOException ex) {
+            return "ephemeral";
+        }
+    }
+
+    static String hosts(final List<HostAddress> nodes) {
+        return nodes.stream().map(HostAddress::host).distinct().collect(Collectors.joining(","));
+    }
+
+    final void printStart(final HostSettings settings) {
+        out.printf(
+                "%n%s%n",
+                settings.changes().isEmpty()
+                        ? "Start it:"
+                        : "Restart it if it runs. Else start it:");
+        if (config == null) {
+            out.printf("  systemctl enable --now berth-%s%nor, without systemd:%n", kind);
+        }
+        out.println(
+                "  berth-service --keep-running "
+                        + kind
+                        + (config == null ? "" : " " + quoted(file())));
+    }
+
+    /** As one word of a shell. */
+    static String quoted(final Object word) {
+        final String text = word.toString();
+        return text.matches("[\\w./:,=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,104 @@
+package io.berth.ops.install;
+
+import io.berth.config.AddressText;
+import io.berth.ops.UserError;
+import io.berth.ops.output.PlainText;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The address of a host, with the first of its ports.
+ *
+ * @param host an IP literal; of IPv6 in brackets.
+ */
+public record HostAddress(String host, int port) {
+    private static final Pattern FORM =
+            Pattern.compile(
+                    "(\\[[0-9a-fA-F:.]+]|\\d{1,3}(?:\\.\\d{1,3}){3}|[A-Za-z][\\w.-]*)(?::(\\d{1,5}))?");
+
+    /** Leaves room for the ports that follow it. */
+    private static final int LAST_PORT = 65_531;
+
+    /** {@code HOST[:PORT]}; a name is looked up now, so that no name server is needed later. */
+    public static HostAddress parse(final String option, final String text, final int defaultPort) {
+        return read(option, text, defaultPort).resolve(option);
+    }
+
+    /** As it is written, with a name left as it is. */
+    public static HostAddress read(final String option, final String text, final int defaultPort) {
+        final String bare = text.strip();
+        final Matcher form = FORM.matcher(bare.matches("[^\\[]*:.*:.*") ? "[" + bare + "]" : bare);
+        final int port =
+                !form.matches()
+                        ? 0
+                        : form.group(2) == null ? defaultPort : Integer.parseInt(form.group(2));
+        if (port < 1 || port > LAST_PORT || AddressText.isAny(form.group(1))) {
+            throw new UserError(
+                    "%s: '%s' is not the address of one host, such as 10.0.0.1 or 10.0.0.1:%s"
+                            .formatted(option, PlainText.printable(text), defaultPort));
+        }
+        return new HostAddress(form.group(1), port);
+    }
+
+    private HostAddress resolve(final String option) {
+        try {
+            final String literal = InetAddress.getByName(host).getHostAddress();
+            return new HostAddress(literal.contains(":") ? "[" + literal + "]" : literal, port);
+        } catch (final UnknownHostException ex) {
+            throw new UserError(option + ": no address is known for '" + host + "'", ex);
+        }
+    }
+
+    /** A list of nodes, also as {@code berth cluster status} prints it. */
+    public static List<HostAddress> parseAll(
+            final String option, final String text, final int defaultPort) {
+        final List<HostAddress> all = new ArrayList<>();
+        for (final String one : text.strip().split("[,;\\s\\u00A0]+")) {
+            all.add(parse(option, one.replaceFirst("^" + all.size() + "=", ""), defaultPort));
+        }
+        if (all.stream().map(HostAddress::isLoopback).distinct().count() != 1) {
+            throw new UserError(
+                    option
+                            + ": "
+                            + all
+                            + " are not addresses at which the nodes reach each other: give those of their network");
+        }
+        return all;
+    }
+
+    private boolean isLoopback() {
+        return host.startsWith("127.") || host.equals("[0:0:0:0:0:0:0:1]");
+    }
+
+    /** Whether this machine has it. */
+    public boolean isHere() {
+        try {
+            return isLoopback()
+                    || NetworkInterface.getByInetAddress(InetAddress.getByName(host)) != null;
+        } catch (final IOException ex) {
+            return false;
+        }
+    }
+
+    /** With the port that is so many further. */
+    public HostAddress plus(final int ports) {
+        return new HostAddress(host, port + ports);
+    }
+
+    /** As {@code --ingress} takes them. */
+    public static String join(final List<HostAddress> all) {
+        return all.stream().map(HostAddress::toString).collect(Collectors.joining(","));
+    }
+
+    @Override
+    public String toString() {
+        return host + ":" + port;
+    }
+}

@@ -1,0 +1,147 @@
+package io.berth.ops.install;
+
+import io.berth.config.ProcessProperties;
+import io.berth.config.TextFile;
+import io.berth.ops.UserError;
+import io.berth.ops.cluster.PropertiesFile;
+import io.berth.ops.output.PlainText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The settings file of a node or worker, which a person may have changed: what is not set here
+ * stays.
+ */
+public final class HostSettings {
+    /** Whom the services run as. */
+    private static final String USER = "berth";
+
+    private static final int MOST_BYTES = 4 << 20;
+
+    private final Path file;
+    private final ProcessProperties stored;
+    private final Map<String, String> news = new LinkedHashMap<>();
+
+    public HostSettings(final Path file) {
+        this.file = file;
+        stored = Files.exists(file) ? read(file) : null;
+    }
+
+    private static ProcessProperties read(final Path file) {
+        return ProcessProperties.load(file, Map.of(), new Properties());
+    }
+
+    /** Whether there is no file yet. */
+    public boolean isNew() {
+        return stored == null;
+    }
+
+    /** What the file has; null: nothing. */
+    public String stored(final String key) {
+        return isNew() ? null : stored.text(key);
+    }
+
+    /**
+     * @param given null: what the file has stays.
+     * @param otherwise where it has nothing either; null: nothing is written.
+     * @return the value that counts.
+     */
+    public String set(final String key, final Object given, final Object otherwise) {
+        final Object value = given != null ? given : stored(key) != null ? stored(key) : otherwise;
+        final String text = value == null ? null : value.toString().strip();
+        if (text != null && !text.equals(stored(key))) {
+            news.put(key, text);
+        }
+        return text;
+    }
+
+    /** Values of the file that would be replaced. */
+    public List<String> changes() {
+        return news.keySet().stream()
+                .filter(key -> stored(key) != null)
+                .map(key -> key + "=" + news.get(key) + " (was " + stored(key) + ")")
+                .toList();
+    }
+
+    /**
+     * Writes it whole or not at all.
+     *
+     * @param check reads a draft as the process will, and throws where that would not start.
+     */
+    public void write(final Consumer<Path> check) throws IOException {
+        makeDirectories(file.getParent());
+        final Path target = isNew() ? file : file.toRealPath();
+        final Path draft = Files.createTempFile(target.getParent(), "settings", ".new");
+        try {
+            Files.write(
+                    draft,
+                    isNew()
+                            ? List.of(
+                                    "# Every key: configuration.md of Berth's documents. A change counts from the next start.")
+                            : TextFile.lines(file, MOST_BYTES));
+            PropertiesFile.update(draft, news);
+            final ProcessProperties written = read(draft);
+            news.forEach(
+                    (key, value) -> {
+                        if (!value.equals(written.text(key, ""))) {
+                            throw new UserError(
+                                    key
+                                            + ": '"
+                                            + PlainText.printable(value)
+                                            + "' can't stand in a settings file: leave out quotes, comment signs and line ends");
+                        }
+                    });
+            check.accept(draft);
+            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
+            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** Those that are missing, so that the service can pass them whatever the umask is. */
+    public static void makeDirectories(final Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            makeDirectories(directory.getParent());
+            Files.setPosixFilePermissions(
+                    Files.createDirectory(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+    }
+
+    /** A directory that the service writes. One that holds something is left as it is. */
+    public static void makeForService(final Path directory) throws IOException {
+        makeDirectories(directory);
+        try (Stream<Path> content = Files.list(directory)) {
+            if (content.allMatch(one -> one.endsWith("lost+found"))) {
+                Files.setPosixFilePermissions(
+                        directory, PosixFilePermissions.fromString("rwxr-x---"));
+                giveToService(directory);
+            }
+        }
+    }
+
+    /** Where root sets up a host that has the services' user. */
+    public static void giveToService(final Path path) throws IOException {
+        try {
+            if ("root".equals(System.getProperty("user.name"))) {
+                Files.setOwner(
+                        path,
+                        path.getFileSystem()
+                                .getUserPrincipalLookupService()
+                                .lookupPrincipalByName(USER));
+            }
+        } catch (final UserPrincipalNotFoundException ignored) {
+            // Then root runs it.
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Sets a host up as a node or worker: addresses, settings, owners of files. */
+package io.berth.ops.install;

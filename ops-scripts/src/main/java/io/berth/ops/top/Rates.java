@@ -1,0 +1,111 @@
+package io.berth.ops.top;
+
+import io.berth.ops.output.PlainText;
+import io.berth.placement.CellOverview;
+import io.berth.placement.CellOverview.FunctionUse;
+import io.berth.placement.CellOverview.Latency;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** What happened between two overviews of one leader. */
+final class Rates {
+    /**
+     * Of one function; counts are a second's.
+     *
+     * @param runNs the mean, -1: nothing ran.
+     */
+    record OfFunction(FunctionUse now, double runs, long runNs, double cold, double refused) {
+        String name() {
+            return now.tenant() + "/" + now.name();
+        }
+    }
+
+    private final CellOverview before;
+    private final CellOverview now;
+
+    Rates(final CellOverview before, final CellOverview now) {
+        this.before = before;
+        this.now = now;
+    }
+
+    private long spanNs() {
+        return now.clusterTimeNs() - before.clusterTimeNs();
+    }
+
+    private double perSecond(final long growth) {
+        return spanNs() <= 0 ? 0 : Math.max(0, growth) * 1e9 / spanNs();
+    }
+
+    /** Of the counts that have grown. */
+    Map<String, Double> of(final Function<CellOverview, Map<String, Long>> counts) {
+        final Map<String, Double> rates = new TreeMap<>();
+        counts.apply(now)
+                .forEach(
+                        (key, count) ->
+                                rates.put(
+                                        key,
+                                        perSecond(
+                                                count
+                                                        - counts.apply(before)
+                                                                .getOrDefault(key, 0L))));
+        rates.values().removeIf(rate -> rate == 0);
+        return rates;
+    }
+
+    /** The bound of the bucket that has this share of the durations at or below it. */
+    String percentile(final Function<CellOverview, Latency> latency, final double share) {
+        final long[] counts = new long[Latency.BUCKETS];
+        Arrays.setAll(
+                counts, i -> latency.apply(now).counts()[i] - latency.apply(before).counts()[i]);
+        double left = Arrays.stream(counts).sum() * share;
+        if (left <= 0) {
+            return "-";
+        }
+        for (int bucket = 0; bucket < counts.length - 1; bucket++) {
+            left -= counts[bucket];
+            if (left <= 0) {
+                return "<" + PlainText.duration(Latency.boundNs(bucket));
+            }
+        }
+        return ">" + PlainText.duration(Latency.boundNs(counts.length - 2));
+    }
+
+    /** The busiest first. */
+    List<OfFunction> functions() {
+        final Map<List<String>, FunctionUse> former = new HashMap<>();
+        before.functions().forEach(one -> former.put(List.of(one.tenant(), one.name()), one));
+        final List<OfFunction> all = new ArrayList<>();
+        for (final FunctionUse one : now.functions()) {
+            final FunctionUse was = former.get(List.of(one.tenant(), one.name()));
+            final long runs = growth(was, one, FunctionUse::runs);
+            all.add(
+                    new OfFunction(
+                            one,
+                            perSecond(runs),
+                            runs > 0 ? growth(was, one, FunctionUse::runNs) / runs : -1,
+                            perSecond(growth(was, one, FunctionUse::cold)),
+                            perSecond(growth(was, one, FunctionUse::refused))));
+        }
+        all.sort(
+                Comparator.<OfFunction>comparingDouble(
+                                one ->
+                                        -(one.runs
+                                                + one.refused
+                                                + one.now.queued()
+                                                + one.now.inFlight()))
+                        .thenComparing(OfFunction::name));
+        return all;
+    }
+
+    private static long growth(
+            final FunctionUse was, final FunctionUse is, final ToLongFunction<FunctionUse> count) {
+        return count.applyAsLong(is) - (was == null ? 0 : count.applyAsLong(was));
+    }
+}

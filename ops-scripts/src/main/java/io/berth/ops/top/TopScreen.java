@@ -1,0 +1,259 @@
+package io.berth.ops.top;
+
+import static io.berth.ops.output.PlainText.number;
+
+import io.berth.ops.cluster.CellLook;
+import io.berth.ops.output.PlainText;
+import io.berth.ops.output.TextTable;
+import io.berth.placement.CellOverview;
+import io.berth.placement.CellOverview.TenantUse;
+import io.berth.placement.CellOverview.WorkerUse;
+import io.berth.schemas.protocol.WorkerState;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes the lines of the view from the last looks at a cell. */
+public final class TopScreen {
+    static final String WRONG = "WRONG     ";
+
+    /** Workers tell of booked runs once a second: a shorter time would make rates jump. */
+    private static final Duration WINDOW = Duration.ofSeconds(10);
+
+    private static final int MOST_PROBLEMS = 4;
+
+    /** Of the widest table without its names. */
+    private static final int NUMBERS_WIDTH = 56;
+
+    private final Deque<CellLook> looks = new ArrayDeque<>();
+    private final String cellName;
+
+    public TopScreen(final String cellName) {
+        this.cellName = cellName;
+    }
+
+    /** Each leader counts for itself, so rates begin anew with a term. */
+    public void add(final CellLook look) {
+        looks.removeIf(
+                old ->
+                        old.cell() == null
+                                || look.cell() == null
+                                || old.leader().term() != look.leader().term());
+        looks.add(look);
+        while (looks.size() > 2 && looks.getFirst().time().plus(WINDOW).isBefore(look.time())) {
+            looks.removeFirst();
+        }
+    }
+
+    /** At most so many lines; long names are cut to leave the numbers in so many columns. */
+    public List<String> lines(final int rows, final int columns) {
+        final CellLook look = looks.getLast();
+        final CellOverview cell = look.cell();
+        final Rates rates = new Rates(looks.getFirst().cell(), cell);
+        final List<String> lines = new ArrayList<>();
+        lines.add("berth top " + look.time().truncatedTo(ChronoUnit.SECONDS) + "  " + cellName);
+        lines.add(
+                "nodes     "
+                        + look.nodes().stream()
+                                .map(node -> node.node() + " " + node.role())
+                                .collect(Collectors.joining(", "))
+                        + (look.leader() == null ? "" : "; term " + look.leader().term()));
+        final List<String> problems = new ArrayList<>(look.problems());
+        if (cell != null) {
+            addProblems(cell, rates, problems);
+        }
+        cut(problems, Math.max(MOST_PROBLEMS, rows / 6)).forEach(line -> lines.add(WRONG + line));
+        if (problems.isEmpty()) {
+            lines.add("wrong     nothing");
+        }
+        if (cell != null) {
+            addSummary(cell, rates, lines);
+            final int width = Math.max(16, columns - NUMBERS_WIDTH);
+            addTables(
+                    List.of(functions(rates, width), tenants(cell, width), workers(cell, width)),
+                    rows,
+                    lines);
+        }
+        return lines.stream().limit(rows).map(PlainText::printable).toList();
+    }
+
+    private static void addProblems(
+            final CellOverview cell, final Rates rates, final List<String> problems) {
+        if (cell.workerStates().getOrDefault("active", 0L) == 0) {
+            problems.add("no worker takes calls");
+        }
+        if (!rates.of(CellOverview::refusals).isEmpty()) {
+            problems.add(
+                    "refused/s "
+                            + parts(rates.of(CellOverview::refusals))
+                            + ": 'berth explain FUNCTION'");
+        }
+        if (rates.of(CellOverview::ends).containsKey("lost")) {
+            problems.add("calls were lost with their worker");
+        }
+        if (cell.sandboxStates().getOrDefault("stuck", 0L) > 0) {
+            problems.add("sandboxes are stuck: runs ignore their time limit");
+        }
+        for (final WorkerUse one : cell.workers()) {
+            if (one.state() == WorkerState.DEAD || one.state() == WorkerState.DISCONNECTED) {
+                problems.add("worker " + one.name() + " is " + one.state());
+            } else if (one.suspect()) {
+                problems.add("worker " + one.name() + " is avoided: starts fail there");
+            }
+        }
+        for (final TenantUse one : cell.tenants()) {
+            if (one.queued() > 0 && one.inFlight() >= one.limit()) {
+                problems.add("calls wait at the limit of tenant " + one.name());
+            }
+        }
+        for (final Rates.OfFunction one : rates.functions()) {
+            if (one.now().failedStarts() > 0) {
+                problems.add("starts of " + one.name() + " fail: 'berth functions describe'");
+            } else if (one.now().queued() > 0
+                    && one.now().reserved() >= 0
+                    && one.now().inFlight() >= one.now().reserved()) {
+                problems.add("calls wait at the limit of " + one.name());
+            }
+        }
+    }
+
+    private static void addSummary(
+            final CellOverview cell, final Rates rates, final List<String> lines) {
+        lines.add("placed/s  " + parts(rates.of(CellOverview::placements)));
+        lines.add("ended/s   " + parts(rates.of(CellOverview::ends)));
+        lines.add(
+                "p50, p99  wait "
+                        + latency(rates, CellOverview::waits)
+                        + "   run "
+                        + latency(rates, CellOverview::runs)
+                        + "   start "
+                        + latency(rates, CellOverview::starts));
+        lines.add(
+                "now       in flight %s, queued %s, clients %s, memory %s of %s MB"
+                        .formatted(
+                                cell.inFlight(),
+                                cell.queued(),
+                                cell.clients(),
+                                cell.usedMb(),
+                                cell.totalMb()));
+        lines.add(
+                "fleet     workers "
+                        + parts(cell.workerStates())
+                        + ", sandboxes "
+                        + parts(cell.sandboxStates()));
+    }
+
+    private static String latency(
+            final Rates rates, final Function<CellOverview, CellOverview.Latency> which) {
+        final String median = rates.percentile(which, 0.5);
+        return median.equals("-") ? median : median + ", " + rates.percentile(which, 0.99);
+    }
+
+    /** The sum, and its parts from the largest down. */
+    private static String parts(final Map<String, ? extends Number> values) {
+        final String parts =
+                values.entrySet().stream()
+                        .filter(part -> part.getValue().doubleValue() > 0)
+                        .sorted(Comparator.comparingDouble(part -> -part.getValue().doubleValue()))
+                        .map(part -> part.getKey() + " " + number(part.getValue().doubleValue()))
+                        .collect(Collectors.joining(", "));
+        return parts.isEmpty()
+                ? "0"
+                : number(values.values().stream().mapToDouble(Number::doubleValue).sum())
+                        + " ("
+                        + parts
+                        + ")";
+    }
+
+    private static List<String> functions(final Rates rates, final int width) {
+        return TextTable.of(rates.functions())
+                .column("FUNCTION", one -> shorten(one.name(), width))
+                .column("RUNS/S", one -> number(one.runs()))
+                .column("RUN MS", one -> one.runNs() < 0 ? "-" : number(one.runNs() / 1e6))
+                .column("COLD/S", one -> number(one.cold()))
+                .column("REFUSED/S", one -> number(one.refused()))
+                .column("BUSY", one -> one.now().inFlight())
+                .column("LIMIT", one -> one.now().reserved() < 0 ? "-" : one.now().reserved())
+                .column("QUEUED", one -> one.now().queued())
+                .lines();
+    }
+
+    private static List<String> tenants(final CellOverview cell, final int width) {
+        return TextTable.of(
+                        mostFirst(
+                                cell.tenants(),
+                                one ->
+                                        1_000L
+                                                * (one.inFlight() + one.queued())
+                                                / Math.max(1, one.limit())))
+                .column("TENANT", one -> shorten(one.name(), width))
+                .column("BUSY", TenantUse::inFlight)
+                .column("LIMIT", TenantUse::limit)
+                .column("QUEUED", TenantUse::queued)
+                .lines();
+    }
+
+    private static List<String> workers(final CellOverview cell, final int width) {
+        return TextTable.of(
+                        mostFirst(
+                                cell.workers(),
+                                one ->
+                                        one.state() == WorkerState.ACTIVE
+                                                ? one.sandboxes()
+                                                : Long.MAX_VALUE))
+                .column("WORKER", one -> shorten(one.name(), width))
+                .column("STATE", WorkerUse::state)
+                .column("ZONE", WorkerUse::zone)
+                .column("SANDBOXES", WorkerUse::sandboxes)
+                .column("BUSY", WorkerUse::busy)
+                .column("STARTING", WorkerUse::starting)
+                .column("MEMORY %", one -> 100L * one.usedMb() / Math.max(1, one.memoryMb()))
+                .lines();
+    }
+
+    private static <T> List<T> mostFirst(final List<T> all, final ToLongFunction<T> size) {
+        return all.stream().sorted(Comparator.comparingLong(size).reversed()).toList();
+    }
+
+    private static String shorten(final String name, final int width) {
+        return name.codePointCount(0, name.length()) <= width
+                ? name
+                : name.substring(0, name.offsetByCodePoints(0, width - 1)) + "~";
+    }
+
+    /** The longest tables give up rows until all fit. */
+    private static void addTables(
+            final List<List<String>> all, final int rows, final List<String> lines) {
+        final List<List<String>> tables = all.stream().filter(table -> table.size() > 1).toList();
+        int most = tables.stream().mapToInt(List::size).max().orElse(0);
+        while (most > 3 && lines.size() + height(tables, most) > rows) {
+            most--;
+        }
+        for (final List<String> table : tables) {
+            lines.add("");
+            lines.addAll(cut(table, most));
+        }
+    }
+
+    private static int height(final List<List<String>> tables, final int most) {
+        return tables.stream().mapToInt(table -> 1 + Math.min(most, table.size())).sum();
+    }
+
+    private static List<String> cut(final List<String> lines, final int most) {
+        return lines.size() <= most
+                ? lines
+                : Stream.concat(
+                                lines.stream().limit(most - 1),
+                                Stream.of("and " + (lines.size() - most + 1) + " more"))
+                        .toList();
+    }
+}

@@ -1,0 +1,2 @@
+/** The live view of {@code berth top}. */
+package io.berth.ops.top;
