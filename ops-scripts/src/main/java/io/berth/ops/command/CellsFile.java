@@ -13,7 +13,7 @@ import java.util.Optional;
 /** The cells that a user has named in {@code ~/.config/berth/cells}: {@code name = host:port,…}. */
 final class CellsFile {
     private static final String DEFAULT = "default";
-    private static final String FORM = "a line is NAME = HOST:PORT,HOST:PORT,HOST:PORT";
+    private static final String FORM = "a line is NAME = HOST:PORT,HOST:PORT or default = NAME";
 
     private final Path file;
 
