@@ -54,6 +54,9 @@ class CellByAddressTest {
             ingress = hosts.ingress();
             assertEquals(
                     "cell: " + ingress + " (--ingress)", ask("functions create kept").err.strip());
+            ask(
+                    "keys add worker-0 --role worker",
+                    Identity.loadOrMake(dir.resolve("worker")).publicKey());
             final Instant created = Instant.now();
             refuseAStranger();
             snapshotAndBackUp(hosts);
@@ -81,6 +84,10 @@ class CellByAddressTest {
         }
         try (LocalCluster host = hosts(1, "off")) {
             restore(host, dir.resolve("typed"));
+            Files.writeString(
+                    host.worker(0).directory().resolve("worker.properties"),
+                    "berth.worker.key=" + dir.resolve("worker") + "\n",
+                    StandardOpenOption.APPEND);
             host.startWorkers();
             Fleet.await(
                     LIMIT, "a call to run", () -> tryToAsk("invoke kept --payload 1000").code == 0);
@@ -173,6 +180,8 @@ class CellByAddressTest {
         ask("cluster raise-epoch --epoch 2 --settle 0ms");
         awaitStatus("cell epoch   2");
         ask("functions describe kept");
+        awaitStatus("keys: required");
+        refuseAStranger();
     }
 
     /** By one with an empty disk and other addresses. */

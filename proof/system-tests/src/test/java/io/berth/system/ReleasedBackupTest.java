@@ -2,6 +2,7 @@ package io.berth.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.berth.client.FunctionSettings;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.ClusterBackup;
@@ -14,43 +15,65 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-
 /** A local cluster of the released version has no control service, and is backed up as it runs. */
 @Tag("long")
 class ReleasedBackupTest {
-private static final Duration LIMIT = Duration.ofSeconds(60);
-private static final int FUNCTIONS = 3_000;
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final int FUNCTIONS = 1_700;
 
-@TempDir private Path backup;
+    /** They make a function large. */
+    private static final String LABELS =
+            IntStream.range(10, 22)
+                    .mapToObj(i -> "l".repeat(30) + i)
+                    .collect(Collectors.joining(","));
 
-@Test
-void shouldRestoreASnapshotOfSeveralSegmentsWithThisVersion() throws IOException {
-try (LocalCluster cluster = LocalCluster.create(new LocalClusterContext().nodes(1).workers(0).nodeMain(ReleasedProcess.class.getName())
-.nodeProperty("berth.log.term", "1m").nodeProperty("berth.archive.segment", "1m"))) {
-new ClusterStarter(cluster, line -> {}).start();
-try (AdminSession cell = AdminSession.connect(cluster.ingress(), LIMIT)) {
-for (int i = 0; i < FUNCTIONS; i++) {
-cell.createFunction(FunctionSettings.defaults("t", "f".repeat(50) + i).with(function -> {
-function.kind = SandboxKind.HANDLER;
-function.code = "/" + "j".repeat(230) + ".jar#a.B";
-}));
-}
-new ClusterBackup(cluster, line -> {}).take(backup);
-cell.createFunction(FunctionSettings.defaults("t", "lost"));
-}
-final List<String> files = List.of(backup.resolve("archive").toFile().list());
-assertTrue(files.stream().anyMatch(name -> name.endsWith("-1048576.rec")), files::toString);
-cluster.stop();
-ReleasedProcess.update(cluster.node(0).directory());
+    @TempDir private Path backup;
 
-final ClusterRestore restore = new ClusterRestore(cluster, line -> {});
-restore.raise(restore.replace(backup), Duration.ZERO);
+    @Test
+    void shouldRestoreASnapshotOfSeveralSegmentsWithThisVersion() throws IOException {
+        try (LocalCluster cluster =
+                LocalCluster.create(
+                        new LocalClusterContext()
+                                .nodes(1)
+                                .workers(0)
+                                .nodeMain(ReleasedProcess.class.getName())
+                                .nodeProperty("berth.log.term", "1m")
+                                .nodeProperty("berth.archive.segment", "1m"))) {
+            new ClusterStarter(cluster, line -> {}).start();
+            try (AdminSession cell = AdminSession.connect(cluster.ingress(), LIMIT)) {
+                for (int i = 0; i < FUNCTIONS; i++) {
+                    cell.createFunction(
+                            FunctionSettings.defaults("t", "f".repeat(50) + i)
+                                    .with(
+                                            function -> {
+                                                function.labels = LABELS;
+                                                function.kind = SandboxKind.HANDLER;
+                                                function.code = "/" + "j".repeat(230) + ".jar#a.B";
+                                            }));
+                }
+                new ClusterBackup(cluster, line -> {}).take(backup);
+                cell.createFunction(FunctionSettings.defaults("t", "lost"));
+            }
+            final List<String> files = List.of(backup.resolve("archive").toFile().list());
+            assertTrue(
+                    files.stream().anyMatch(name -> name.endsWith("-1048576.rec")),
+                    files::toString);
+            cluster.stop();
+            ReleasedProcess.update(cluster.node(0).directory());
 
-try (AdminSession cell = AdminSession.connect(cluster.ingress(), LIMIT)) { assertEquals(FUNCTIONS, cell.status().functions()); }
-assertEquals(1, cluster.view(0).featureLevel());
-}}
+            final ClusterRestore restore = new ClusterRestore(cluster, line -> {});
+            restore.raise(restore.replace(backup), Duration.ZERO);
+
+            try (AdminSession cell = AdminSession.connect(cluster.ingress(), LIMIT)) {
+                assertEquals(FUNCTIONS, cell.status().functions());
+            }
+            assertEquals(1, cluster.view(0).featureLevel());
+        }
+    }
 }
