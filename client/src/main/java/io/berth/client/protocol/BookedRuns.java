@@ -80,10 +80,7 @@ final class BookedRuns {
     /** Bookings that are never idle have all request slots, and an older call needs one. */
     private boolean keepsAnotherWaiting(final long nowNs, final Line line) {
         final Call other = core.calls.first();
-        if (other == null
-                || core.slots.hasFree()
-                || !core.session.isReady()
-                || other.line == line && line.isForBooking(other)) {
+        if (other == null || core.slots.hasFree() || !core.session.isReady()) {
             return false;
         }
         final Call own = line.next(nowNs);

@@ -156,13 +156,23 @@ class BookingPoolTest {
     }
 
     @Test
+    void shouldStarveNoFunctionBehindACallThatMoreUrgentOnesOvertake() {
+        final ClientWorld small = withItsOneSlotBooked();
+        invoke(small, "patient", 2);
+        small.request.reset().functionId(ClientWorld.FUNCTION + 1).payloadLength(1);
+        small.protocol.invoke(small.now, small.request, "other");
+        small.now += BookedRuns.OVERTAKEN_NS + 1;
+        invoke(small, "urgent", 0);
+        small.out.take();
+
+        small.result(0, 1, 100, RunEnd.COMPLETED, "");
+
+        assertEquals(1, small.invokes(), "request slots go first come, first served");
+    }
+
+    @Test
     void shouldStarveNoFunctionWhereBusyBookingsHaveAllRequestSlots() {
-        final ClientWorld small = ClientWorld.booking(1);
-        small.invoke("a");
-        small.invoke("b");
-        small.placed(0, 1, 99);
-        small.result(0, 1, 99, RunEnd.COMPLETED, "");
-        small.booked(0, 2, 100);
+        final ClientWorld small = withItsOneSlotBooked();
         small.request.reset().functionId(ClientWorld.FUNCTION + 1).payloadLength(1);
         small.protocol.invoke(small.now, small.request, "other");
         small.invoke("c");
@@ -424,5 +434,15 @@ class BookingPoolTest {
     private static void invoke(final ClientWorld world, final String payload, final int priority) {
         world.request.reset().functionId(ClientWorld.FUNCTION).priority(priority);
         world.protocol.invoke(world.now, world.request, payload);
+    }
+
+    private static ClientWorld withItsOneSlotBooked() {
+        final ClientWorld small = ClientWorld.booking(1);
+        small.invoke("a");
+        small.invoke("b");
+        small.placed(0, 1, 99);
+        small.result(0, 1, 99, RunEnd.COMPLETED, "");
+        small.booked(0, 2, 100);
+        return small;
     }
 }
