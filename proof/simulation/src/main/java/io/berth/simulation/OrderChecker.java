@@ -101,6 +101,16 @@ final class OrderChecker {
         return waiting;
     }
 
+    /** One that came back stands before it and gives their function a later place. */
+    private boolean isBehindReturned(final Arrival waiting, final Arrival place, final Step step) {
+        return passedOver(step).stream()
+                .filter(
+                        one ->
+                                one.functionId == waiting.functionId
+                                        && one.priority == waiting.priority)
+                .anyMatch(one -> wasPlaced(one) && !one.isBefore(place));
+    }
+
     /** What came back from a placement is at the head of its class. */
     private boolean wasPlaced(final Arrival arrival) {
         return placedBefore.contains(arrival.number);
@@ -125,6 +135,7 @@ final class OrderChecker {
             if (rival != function
                     && rival.settings().tenant().equals(tenant)
                     && other.isBefore(place)
+                    && !isBehindReturned(other, place, step)
                     && couldHaveRun(rival, function, tenant, step)) {
                 throw new CheckFailure(
                         "took the last slot of "

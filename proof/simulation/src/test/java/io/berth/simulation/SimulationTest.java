@@ -47,7 +47,8 @@ class SimulationTest {
         "3015, the last sandbox is stopped under its booking just before a deadline",
         "3423, the recall of a cancelled booking is withdrawn without a word",
         "4031, a call is cancelled when its brief wait is over",
-        "4824, a client hears of its placement only after a new version"
+        "4824, a client hears of its placement only after a new version",
+        "5317, the newest call of a standing queue comes back to its head"
     })
     void shouldBeFollowedByTheTwin(final long seed, final String what) {
         final SimulationSettings settings = SimulationSettings.withSeed(seed).withBookings(true);
