@@ -56,7 +56,7 @@ final class IngressGuard implements ControlledFragmentHandler {
             final Object adapter = field(agent, "ingressAdapter").get(agent);
             final Field assembler = field(adapter, "udpFragmentAssembler");
             consensus = ((ControlledFragmentAssembler) assembler.get(adapter)).delegate();
-            assembler.set(adapter, new ControlledFragmentAssembler(this));
+            assembler.set(adapter, new IngressAssembler(this));
         } catch (final ReflectiveOperationException failure) {
             throw NodeStartException.badEnvironment(
                     "sessions can't be guarded with this version of Aeron or Java: " + failure);
