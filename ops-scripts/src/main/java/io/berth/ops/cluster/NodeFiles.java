@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -107,8 +108,15 @@ final class NodeFiles {
         }
     }
 
+    /** The state holds the secrets by which clients resume. */
+    private static Path makeForOwner(final Path directory) throws IOException {
+        return Files.createDirectories(
+                directory,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
     private static long copyFlat(final Path from, final Path to) throws IOException {
-        Files.createDirectories(to);
+        makeForOwner(to);
         long bytes = 0;
         try (Stream<Path> files = Files.list(from)) {
             for (final Path file : files.filter(NodeFiles::isState).toList()) {

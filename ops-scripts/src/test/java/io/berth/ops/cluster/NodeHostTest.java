@@ -13,6 +13,7 @@ import io.berth.ops.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,6 +127,17 @@ class NodeHostTest {
                 said.get(said.size() - 1)
                         .endsWith(
                                 "berth cluster raise-epoch --epoch 6 --ingress 0=a:1,1=b:1,2=c:1"));
+    }
+
+    @Test
+    void shouldLetOnlyItsOwnerReadABackup() throws IOException {
+        host(0).backup(dir.resolve("backup"));
+
+        for (final String part : List.of("backup/cluster", "backup/archive")) {
+            assertEquals(
+                    PosixFilePermissions.fromString("rwx------"),
+                    Files.getPosixFilePermissions(dir.resolve(part)));
+        }
     }
 
     @Test
