@@ -97,6 +97,9 @@ class BerthNodeTest {
             entriesBefore = client.entries;
         }
         assertFalse(Files.exists(aeronDir), "the driver's directory is gone after a close");
+        assertTrue(
+                Files.exists(dir.resolve("node-0/cluster/cluster-mark.lnk")),
+                "by which a restore knows that the node has run");
 
         try (BerthNode node = launch(cell, 0, () -> {});
                 TestClient client = new TestClient(cell, clientDir(node))) {

@@ -20,6 +20,7 @@ import org.agrona.IoUtil;
 final class NodeFiles {
     private static final List<String> PARTS = List.of("cluster", "archive");
     private static final String REPLACED = "replaced";
+    private static final String COPY_MARK = "restored-mark.dat";
 
     private NodeFiles() {}
 
@@ -96,15 +97,37 @@ final class NodeFiles {
                         "cluster|archive|replaced|restored-epoch|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
     }
 
-    /** Puts the former ones aside, so that a mistake can be undone once. */
+    /**
+     * Makes room for a copy. The files that the node ran on last are put aside, so that a mistake
+     * can be undone; a copy that it never ran on is deleted.
+     */
     static void putAside(final Path data) throws IOException {
         final Path aside = data.resolve(REPLACED);
-        IoUtil.delete(aside.toFile(), true);
+        final Path cluster = data.resolve("cluster");
+        if (isUnusedCopy(cluster)) {
+            IoUtil.delete(data.resolve("archive").toFile(), false);
+            IoUtil.delete(cluster.toFile(), false);
+        } else if (Files.isDirectory(cluster)) {
+            IoUtil.delete(aside.toFile(), true);
+        }
         Files.createDirectories(aside);
         for (final String part : PARTS) {
             if (Files.isDirectory(data.resolve(part))) {
+                IoUtil.delete(aside.resolve(part).toFile(), true);
                 Files.move(data.resolve(part), aside.resolve(part));
             }
+        }
+        Files.createFile(makeForOwner(cluster).resolve(COPY_MARK));
+    }
+
+    /** Aeron leaves a mark of its own wherever a node has started. */
+    private static boolean isUnusedCopy(final Path cluster) throws IOException {
+        if (!Files.exists(cluster.resolve(COPY_MARK))) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(cluster)) {
+            return files.map(file -> file.getFileName().toString())
+                    .noneMatch(name -> name.startsWith("cluster-mark"));
         }
     }
 

@@ -141,6 +141,22 @@ class NodeHostTest {
     }
 
     @Test
+    void shouldKeepWhatTheNodeRanOnLastThroughFurtherRestores() throws IOException {
+        final Path kept = data(1).resolve("replaced/cluster/recording.log");
+        host(0).backup(dir.resolve("wrong"));
+        host(2).backup(dir.resolve("right"));
+
+        NodeFiles.putAside(data(1)); // and the copy failed
+        host(1).restore(dir.resolve("wrong"));
+        host(1).restore(dir.resolve("right"));
+        assertEquals("log 1", Files.readString(kept));
+
+        Files.createFile(data(1).resolve("cluster/cluster-mark.lnk"));
+        host(1).restore(dir.resolve("wrong"));
+        assertEquals("log 2", Files.readString(kept));
+    }
+
+    @Test
     void shouldTouchNothingForARestoreThatCannotWork() throws IOException {
         final Path backup = data(2).resolve("replaced/backup");
         host(0).backup(backup);
