@@ -87,7 +87,7 @@ final class BackupKeeper implements AutoCloseable {
             if (!NodeLog.snapshots(configuration.nodeDir().resolve("cluster")).isEmpty()) {
                 final SnapshotBackup backup = new SnapshotBackup(configuration.nodeDir());
                 snapshotS = backup.time().getEpochSecond();
-                if (!store.covers(backup.time())) {
+                if (store.wants(backup.time(), Instant.ofEpochSecond(nowS()))) {
                     log.accept(
                             "backup written to "
                                     + store.add(backup.time(), target -> write(backup, target)));

@@ -51,6 +51,19 @@ final class BackupStore {
         return times().stream().anyMatch(own -> settings.period(own.getEpochSecond()) == period);
     }
 
+    /**
+     * Whether there is one of a later state, as after a restore. One from the future does not
+     * count: a clock that was wrong once would end all backups.
+     */
+    private boolean hasLater(final Instant time, final Instant now) {
+        return times().stream().anyMatch(own -> own.isAfter(time) && !own.isAfter(now));
+    }
+
+    /** Whether the state of this time is worth the place of the oldest backup. */
+    boolean wants(final Instant time, final Instant now) {
+        return !covers(time) && !hasLater(time, now);
+    }
+
     /** Adds one, and only then deletes the oldest of the others. */
     Path add(final Instant time, final Content content) throws IOException {
         final List<Instant> others = times();

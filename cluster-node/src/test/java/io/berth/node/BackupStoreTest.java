@@ -83,6 +83,16 @@ class BackupStoreTest {
     }
 
     @Test
+    void shouldWantNoOlderStateUnlessItsBackupIsFromTheFuture() throws IOException {
+        final BackupStore store = new BackupStore(settings("keep", "1"), 0);
+        final Instant dayBefore = NOON.minusSeconds(86_400);
+        store.add(NOON, BackupStoreTest::fill);
+
+        assertFalse(store.wants(dayBefore, NOON.plusSeconds(60)));
+        assertTrue(store.wants(dayBefore, dayBefore));
+    }
+
+    @Test
     void shouldReadItsSettings() {
         assertEquals(
                 new BackupSettings(21_600, LocalTime.MIDNIGHT, dir.resolve("backups"), 8),
