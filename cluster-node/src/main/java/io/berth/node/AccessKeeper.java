@@ -38,6 +38,13 @@ final class AccessKeeper implements AutoCloseable {
                     return;
                 }
             }
+            // An election may end before the service has applied what the node has caught up on.
+            final long committed = node.status().commitPosition();
+            while (ctx.window().position() < committed) {
+                if (thread.pause(START_POLL_MS)) {
+                    return;
+                }
+            }
             do {
                 final AccessList list = access.inForce();
                 if (list != kept) {

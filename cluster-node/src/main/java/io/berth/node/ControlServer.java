@@ -11,6 +11,7 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -31,6 +32,11 @@ final class ControlServer implements AutoCloseable {
     private static final int THREADS = 8;
     private static final int CONNECTIONS = 64;
     private static final long IDLE_THREAD_S = 30;
+    private static final long CATCH_UP_MS = 2_000;
+
+    /** Not for keys that may have been withdrawn while the node was away. */
+    private static final Set<String> NEED_CURRENT_KEYS =
+            Set.of("/overview", "/backup", "/snapshot", "/purge", "/restart");
 
     private final NodeConfiguration configuration;
     private final Consumer<String> log;
@@ -115,11 +121,17 @@ final class ControlServer implements AutoCloseable {
     private void handle(final HttpExchange exchange) throws IOException {
         try (exchange) {
             try {
+                // Before the gate, as the node may catch up in between.
+                final boolean isEarly =
+                        NEED_CURRENT_KEYS.contains(exchange.getRequestURI().getPath())
+                                && !hasCurrentKeys();
                 final String refusal = gate.refusal(exchange, access);
-                if (refusal == null) {
-                    serve(exchange);
-                } else {
+                if (refusal != null) {
                     refuse(exchange, HttpURLConnection.HTTP_FORBIDDEN, refusal);
+                } else if (isEarly) {
+                    throw new IOException("it has not caught up with its cell yet");
+                } else {
+                    serve(exchange);
                 }
             } catch (final FileSystemException e) {
                 refuse(
@@ -129,6 +141,19 @@ final class ControlServer implements AutoCloseable {
             } catch (final IOException | RuntimeException e) {
                 refuse(exchange, HttpURLConnection.HTTP_CONFLICT, String.valueOf(e.getMessage()));
             }
+        }
+    }
+
+    /** A node that has just joined its cell has them in a moment. */
+    private boolean hasCurrentKeys() {
+        return access.isCurrentWithin(0) || isSettled() && access.isCurrentWithin(CATCH_UP_MS);
+    }
+
+    private boolean isSettled() {
+        try {
+            return NodeOperations.readStatus(configuration.aeronDir()).isSettled();
+        } catch (final IllegalStateException starting) {
+            return false;
         }
     }
 
@@ -193,7 +218,7 @@ final class ControlServer implements AutoCloseable {
 
     /** A node that has not joined its cell may not know yet who is kept out. */
     private void begin(final String what, final HttpExchange exchange) throws IOException {
-        if (!NodeOperations.readStatus(configuration.aeronDir()).isSettled()) {
+        if (!isSettled()) {
             throw new IOException("it neither leads nor follows");
         }
         log.accept(exchange.getRemoteAddress().getAddress().getHostAddress() + " asks for " + what);

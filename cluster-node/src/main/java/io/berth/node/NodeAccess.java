@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -36,6 +38,7 @@ public final class NodeAccess {
     private final Consumer<String> log;
     private final AccessView view = new AccessView(this::identity);
     private final AccessList ofNewCell;
+    private final CountDownLatch current = new CountDownLatch(1);
     private volatile AccessList lastKnown;
     private Identity identity;
 
@@ -125,10 +128,21 @@ public final class NodeAccess {
      */
     void keep(final AccessList list) throws IOException {
         lastKnown = null;
+        current.countDown();
         final ByteArrayOutputStream pages = new ByteArrayOutputStream();
         KeyPages.of(list).forEach(pages::writeBytes);
         final Path written = Files.write(nodeDir.resolve(KNOWN_FILE + ".new"), pages.toByteArray());
         Files.move(written, nodeDir.resolve(KNOWN_FILE), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Whether it goes by the log within this time, and not by what it knew before its start. */
+    boolean isCurrentWithin(final long ms) {
+        try {
+            return current.await(ms, TimeUnit.MILLISECONDS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private AccessList readKnown() {

@@ -105,6 +105,7 @@ class BerthNodeTest {
                 TestClient client = new TestClient(cell, clientDir(node))) {
             client.queryStatusUntilAnswered();
             assertTrue(client.initialised);
+            assertTrue(node.context().access().isCurrentWithin(30_000));
             assertEquals(20, client.ignored);
             assertTrue(client.entries > entriesBefore, client.entries + " > " + entriesBefore);
             final CountingHeart restarted = hearts.get(hearts.size() - 1);

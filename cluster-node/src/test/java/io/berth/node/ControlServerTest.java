@@ -68,6 +68,12 @@ class ControlServerTest implements ControlServer.Restarts {
         server.admitBy(new NodeAccess(configuration, said::add));
     }
 
+    private void catchUp() throws IOException {
+        final NodeAccess access = new NodeAccess(configuration, said::add);
+        access.keep(AccessList.OPEN);
+        server.admitBy(access);
+    }
+
     private ControlClient as(final Identity identity) {
         return new ControlClient(configuration.self().ingress(), identity);
     }
@@ -136,6 +142,20 @@ class ControlServerTest implements ControlServer.Restarts {
     }
 
     @Test
+    void shouldTellOnlyOfItselfUntilItKnowsTheKeysInForce() throws IOException {
+        requireKeys();
+        assertEquals(configuration.ingress(), as(OPERATOR).report().ingress());
+        for (final String request : List.of("/overview", "/backup", "/purge?1", "/restart?1")) {
+            final String answer = send("POST " + request, signed(OPERATOR, request));
+            assertTrue(answer.contains("not caught up"), answer);
+        }
+
+        catchUp();
+        final String answer = send("POST /overview", "Berth-Key: none");
+        assertTrue(answer.contains("its service had no time"), answer);
+    }
+
+    @Test
     void shouldServeAnOpenCellButNoWebPage() throws IOException {
         assertEquals(configuration.ingress(), as(null).report().ingress());
         assertEquals(403, status("POST /report", "Accept: */*"));
@@ -145,6 +165,7 @@ class ControlServerTest implements ControlServer.Restarts {
 
     @Test
     void shouldAnswerWhatItCannotDoAndGoOn() throws IOException {
+        catchUp();
         assertEquals(403, status("POST /report", "Berth-Key: nonsense"));
         assertEquals(404, status("POST /other", "Berth-Key: none"));
         for (final String request :
