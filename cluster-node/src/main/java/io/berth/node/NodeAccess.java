@@ -64,6 +64,12 @@ public final class NodeAccess {
         return known().isRequired();
     }
 
+    /** As {@link #requiresKeys}, whatever a new cell would begin with. */
+    boolean logRequiresKeys() {
+        final AccessList kept = lastKnown;
+        return (kept == null ? view.list() : kept).isRequired();
+    }
+
     /** Whether {@link #refusalOfOperator} looks at a signature of this key; null: there is none. */
     public boolean wantsSignature(final PublicKey key) {
         return key != null && requiresKeys();

@@ -25,7 +25,7 @@ final class TransportContexts {
         final MediaDriver.Context driver =
                 DriverSetup.newContext(
                                 dev ? ctx.waits().node() : null,
-                                new MemberSources(configuration, ctx.log()))
+                                new MemberSources(configuration, ctx.access(), ctx.log()))
                         .aeronDirectoryName(configuration.aeronDir().toString())
                         .warnIfDirectoryExists(false)
                         .threadingMode(dev ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)
