@@ -68,6 +68,9 @@ final class AccessKeeper implements AutoCloseable {
                                 list.isRequired()
                                         ? "keys are required"
                                         : "keys are not required any more");
+                if (list.isRequired() && SessionAuthenticator.isReplaced()) {
+                    ctx.log().accept(SessionAuthenticator.REPLACED_WARNING);
+                }
             }
             kept = list;
             hasComplained = false;

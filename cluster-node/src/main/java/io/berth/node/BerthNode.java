@@ -1,6 +1,5 @@
 package io.berth.node;
 
-import static io.aeron.cluster.ConsensusModule.Configuration.AUTHENTICATOR_SUPPLIER_PROP_NAME;
 import static io.berth.node.TransportContexts.CYCLE_THRESHOLD_NS;
 import static io.berth.node.TransportContexts.IMAGE_LIVENESS_NS;
 
@@ -346,10 +345,12 @@ public final class BerthNode implements AutoCloseable {
             final TruncationGuard truncation =
                     new TruncationGuard(
                             () -> consensus.commitPositionCounter().get(), terminationHook, log);
-            if (System.getProperty(AUTHENTICATOR_SUPPLIER_PROP_NAME) == null) {
+            if (!SessionAuthenticator.isReplaced()) {
                 consensus
                         .maxConcurrentSessions(sessionLimits.most())
                         .authenticatorSupplier(this::authenticator);
+            } else {
+                log.accept(SessionAuthenticator.REPLACED_WARNING);
             }
             return consensus
                     .clusterClock(

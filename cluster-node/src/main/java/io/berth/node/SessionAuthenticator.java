@@ -1,5 +1,7 @@
 package io.berth.node;
 
+import static io.aeron.cluster.ConsensusModule.Configuration.AUTHENTICATOR_SUPPLIER_PROP_NAME;
+
 import io.aeron.Aeron;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
@@ -21,6 +23,12 @@ import org.agrona.collections.Long2ObjectHashMap;
  * milliseconds, and hundreds of them would hold up the leader's heartbeats.
  */
 final class SessionAuthenticator implements Authenticator {
+    static final String REPLACED_WARNING =
+            "warning: with -D"
+                    + AUTHENTICATOR_SUPPLIER_PROP_NAME
+                    + " nobody can prove a key, so nobody gets in while keys are required: start"
+                    + " the nodes without it then; 'berth keys require --undo' works after that";
+
     private static final byte[] NO_PRINCIPAL = {};
 
     private final NodeConfiguration configuration;
@@ -59,6 +67,11 @@ final class SessionAuthenticator implements Authenticator {
         this.checker = checker;
         callers = new CallerLimit(limits);
         isOnLoopback = configuration.self().ingress().startsWith("127.0.0.1:");
+    }
+
+    /** Whether Aeron's properties name another. */
+    static boolean isReplaced() {
+        return System.getProperty(AUTHENTICATOR_SUPPLIER_PROP_NAME) != null;
     }
 
     @Override

@@ -58,6 +58,24 @@ class BerthNodeTest {
     }
 
     @Test
+    void shouldWarnThatAnotherAuthenticatorTakesNoKeys(@TempDir final Path dir) throws Exception {
+        final String property = "aeron.cluster.authenticator.supplier";
+        final BerthNode.Context context =
+                new BerthNode.Context(new TestCell(dir, 1).configuration(0)).log(log::add);
+        context.conclude();
+        context.consensusContext();
+        assertFalse(log.toString().contains(property), log::toString);
+
+        System.setProperty(property, "io.aeron.security.DefaultAuthenticatorSupplier");
+        try {
+            context.consensusContext();
+        } finally {
+            System.clearProperty(property);
+        }
+        assertTrue(log.toString().contains(property + " nobody can prove a key"), log::toString);
+    }
+
+    @Test
     void shouldElectInitialiseTheCellAnswerAndRestartFromASnapshot(@TempDir final Path dir)
             throws Exception {
         final TestCell cell = new TestCell(dir, 1);
