@@ -9,6 +9,7 @@ import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -16,7 +17,7 @@ import org.agrona.MutableDirectBuffer;
 final class Explainer {
     /**
      * A question searches all notes while calls wait. One that comes sooner after the last gets no
-     * answer, and is asked again.
+     * answer, and is asked again. Operators have a pause of their own, lest a caller starves them.
      */
     static final long PAUSE_NS = 20_000_000L;
 
@@ -30,22 +31,31 @@ final class Explainer {
     private final CallJournal journal;
     private final EgressPublisher publisher;
     private final Sight sight;
-    private long nextNs;
+    private final LongPredicate isOperator;
 
-    Explainer(final CallJournal journal, final EgressPublisher publisher, final Sight sight) {
+    /** For operators, and for all others. */
+    private final long[] nextNs = new long[2];
+
+    Explainer(
+            final CallJournal journal,
+            final EgressPublisher publisher,
+            final Sight sight,
+            final LongPredicate isOperator) {
         this.journal = journal;
         this.publisher = publisher;
         this.sight = sight;
+        this.isOperator = isOperator;
     }
 
     /**
      * @param buffer has an Explain of sound structure.
      */
     void onExplain(final long sessionId, final DirectBuffer buffer, final int offset) {
-        if (!publisher.hasPeer(sessionId) || journal.nowNs() < nextNs) {
+        final int asker = isOperator.test(sessionId) ? 0 : 1;
+        if (!publisher.hasPeer(sessionId) || journal.nowNs() < nextNs[asker]) {
             return;
         }
-        nextNs = journal.nowNs() + PAUSE_NS;
+        nextNs[asker] = journal.nowNs() + PAUSE_NS;
         question.wrapAndApplyHeader(buffer, offset, header);
         final List<CallNote> notes = notes(sessionId);
         int told = 0;

@@ -137,7 +137,11 @@ public final class PlacementClusteredService implements ClusteredService {
                 new NodeMessages(
                         publisher,
                         new WorkerKeyCheck(certifier, sessions, log),
-                        new Explainer(journal, publisher, (id, tenant) -> access.sees(id, tenant)));
+                        new Explainer(
+                                journal,
+                                publisher,
+                                (id, tenant) -> access.sees(id, tenant),
+                                id -> access.rightsOf(id).mayDoEverything()));
         ingress = new IngressAdapter(heart.commands(), publisher, events);
         access = new AccessControl(accessView, heart, publisher, certifier);
         if (snapshotImage != null) {

@@ -27,7 +27,10 @@ class ExplainerTest implements EgressSessions {
     private final PlacementStateMachine machine = new PlacementStateMachine(publisher);
     private final Explainer explainer =
             new Explainer(
-                    machine.keepJournal(), publisher, (session, tenant) -> session == OPERATOR);
+                    machine.keepJournal(),
+                    publisher,
+                    (session, tenant) -> session == OPERATOR,
+                    session -> session == OPERATOR);
 
     @Test
     void shouldHideFunctionsOfOthersAndAnswerNoFasterThanItMay() {
@@ -57,6 +60,11 @@ class ExplainerTest implements EgressSessions {
         machine.timerFired(1 + Explainer.PAUSE_NS, 0);
         ask(STRANGER);
         assertEquals(List.of(RejectReason.NONE, RejectReason.UNKNOWN_FUNCTION), answers);
+
+        answers.clear();
+        ask(STRANGER);
+        ask(OPERATOR);
+        assertEquals(List.of(RejectReason.NONE), answers, "operators wait for no caller");
     }
 
     private void ask(final long session) {
