@@ -37,6 +37,7 @@ final class AccessControl {
     private final Long2ObjectHashMap<SessionRights> sessions = new Long2ObjectHashMap<>();
     private final StructureCheck structure = StructureCheck.protocol();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private long notAllowed;
 
     AccessControl(
             final AccessView view,
@@ -138,7 +139,13 @@ final class AccessControl {
                 && structure.check(header.buffer(), header.offset(), length) == StructureCheck.OK;
     }
 
+    /** Messages since the node's start that the role or tenants of their key did not allow. */
+    long notAllowed() {
+        return notAllowed;
+    }
+
     private void refuse(final long sessionId) {
+        notAllowed++;
         final EgressMessage refusal = permissions.refusal();
         if (refusal != null) {
             refusal.sessionId = sessionId;

@@ -443,6 +443,7 @@ public final class PlacementClusteredService implements ClusteredService {
         hasQueued = heart.hasQueued();
         accessView.initialised(heart.initialised());
         counters.set(ServiceCounters.Kind.KEYS_REQUIRED, accessView.list().isRequired() ? 1 : 0);
+        counters.set(ServiceCounters.Kind.NOT_ALLOWED, access.notAllowed());
         counters.set(ServiceCounters.Kind.ENTRIES, heart.entries());
         counters.set(ServiceCounters.Kind.CELL_INITIALISED, heart.initialised() ? 1 : 0);
         counters.set(ServiceCounters.Kind.OUTBOX_WAITING, outbox.size());

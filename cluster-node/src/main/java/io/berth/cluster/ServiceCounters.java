@@ -67,7 +67,9 @@ public final class ServiceCounters implements AutoCloseable {
         /** Runs under bookings that have ended, as far as their workers have told. */
         BOOKED_RUNS("berth-booked-runs"),
         /** 1: a session needs a key. */
-        KEYS_REQUIRED("berth-keys-required");
+        KEYS_REQUIRED("berth-keys-required"),
+        /** Messages that the role or tenants of their key did not allow. */
+        NOT_ALLOWED("berth-not-allowed");
 
         private final String label;
 

@@ -29,6 +29,7 @@ final class NodeMonitor implements Monitored {
             berth-internal-errors berth_node_internal_errors_total Faults of the program
             berth-skipped-entries berth_node_skipped_entries_total Entries left out by an operator
             berth-undecodable berth_node_undecodable_total Broken messages of peers
+            berth-not-allowed berth_node_not_allowed_total Messages that their key did not allow
             berth-keys-missing berth_node_keys_missing_total Placements for whose worker there was no key
             berth-outbox-waiting berth_node_outbox_waiting Answers that wait for slow peers
             berth-outbox-dropped berth_node_outbox_dropped_total Answers that slow peers have lost
