@@ -21,7 +21,7 @@ public final class FeatureLevels {
      */
     public String obstacle(final int level) {
         for (final NodeView node : nodes) {
-            if (node.newestFeatureLevel() < 0) {
+            if (node.newestFeatureLevel() <= 0) {
                 return "node " + node.node() + (node.running() ? " is starting" : " does not run");
             }
             if (node.newestFeatureLevel() < level) {
@@ -36,6 +36,9 @@ public final class FeatureLevels {
         final long inForce = inForce();
         if (inForce < 0) {
             return "feature level unknown: no node runs";
+        }
+        if (inForce == 0) {
+            return "feature level unknown: the nodes are starting";
         }
         final String text = "feature level " + inForce;
         final long next = nodes.stream().mapToLong(NodeView::nextFeatureLevel).max().orElse(-1);

@@ -9,11 +9,21 @@ class FeatureLevelsTest {
     private static NodeView node(
             final int node, final long inForce, final long next, final long newest) {
         return new NodeView(
-                node, newest > 0, "FOLLOWER", 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, inForce, next, newest);
+                node, newest >= 0, "FOLLOWER", 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, inForce, next, newest);
     }
 
     private static String describe(final NodeView... nodes) {
         return new FeatureLevels(List.of(nodes)).describe();
+    }
+
+    @Test
+    void shouldNotTakeANodeThatStartsForAnOlderVersion() {
+        assertEquals(
+                "feature level unknown: the nodes are starting",
+                describe(node(0, 0, 0, 2), node(1, 0, 0, 0)));
+        assertEquals(
+                "feature level 1; level 2 is not possible yet: node 1 is starting",
+                describe(node(0, 1, 1, 2), node(1, 0, 0, 0)));
     }
 
     @Test
