@@ -89,11 +89,24 @@ public class AdminSession implements AutoCloseable {
         return asking("describe function", () -> client.describeFunction(tenant, name));
     }
 
+    /**
+     * Says that a function is unknown. A name may have a '/', but more often a tenant was meant.
+     */
+    public static String noFunction(final String tenant, final String name) {
+        final String text = "no function " + tenant + "/" + name;
+        final int slash = name.indexOf('/');
+        if (slash < 1 || slash == name.length() - 1) {
+            return text;
+        }
+        return "%s; did you mean '%s --tenant %s'?"
+                .formatted(text, name.substring(slash + 1), name.substring(0, slash));
+    }
+
     /** One function with its counts. */
     public FunctionInfo describeFunction(final String tenant, final String name) {
         final FunctionInfo found = findFunction(tenant, name);
         if (found == null) {
-            throw new CheckFailed("no function " + tenant + "/" + name);
+            throw new CheckFailed(noFunction(tenant, name));
         }
         return found;
     }

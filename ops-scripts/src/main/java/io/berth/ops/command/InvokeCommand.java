@@ -2,6 +2,7 @@ package io.berth.ops.command;
 
 import io.berth.client.protocol.EndReason;
 import io.berth.ops.CheckFailed;
+import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.InvokeTool;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -94,6 +95,9 @@ public final class InvokeCommand extends ReportingCommand {
             output.err().println("why: berth explain " + answer.callId());
         }
         writeJson(answer.toMap());
+        if (answer.reason() == EndReason.UNKNOWN_FUNCTION) {
+            throw new CheckFailed(AdminSession.noFunction(function.tenant(), function.name()));
+        }
         if (!answer.returned()) {
             throw new CheckFailed("the function did not return: " + answer.message());
         }
