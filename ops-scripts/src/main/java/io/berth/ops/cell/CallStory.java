@@ -122,6 +122,9 @@ public final class CallStory {
         if (call.booking() && call.lastRun() == 0 && call.state() == InvocationState.CANCELLED) {
             return placed + ", given back unused";
         }
+        if (call.booking() && call.state() == InvocationState.CANCELLED) {
+            return placed + ", the booking is over: its client left, or it was cancelled";
+        }
         if (call.booking()) {
             return placed
                     + ", the booking is over"

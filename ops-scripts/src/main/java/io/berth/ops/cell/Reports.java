@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 public final class Reports {
     /** Stands below what is shown of runs under bookings. */
     public static final String AS_LAST_TOLD =
-            "runs under bookings are as their workers last told, which they do once a second";
+            "a booking is a slot that a client keeps; it is running if runs took half of the last second or more, as its worker last told";
 
     private static final double NS_PER_MS = 1e6;
     private static final int ZONES = 64;

@@ -57,6 +57,14 @@ class CallStoryTest {
     }
 
     @Test
+    void shouldSayThatACancelledBookingMayBeOneWhoseClientLeft() {
+        assertEquals(
+                "booked COLD on w1 after 2 s, the booking is over: its client left, or it was cancelled",
+                story(InvocationState.CANCELLED, PlacementKind.COLD, RejectReason.NONE)
+                        .get("outcome"));
+    }
+
+    @Test
     void shouldSayWhyQueuedWhyColdWhyThereAndWhoseBooking() {
         final Map<String, String> story =
                 story(InvocationState.COMPLETED, PlacementKind.COLD, RejectReason.NONE);
