@@ -68,7 +68,11 @@ public final class InvocationsCommand {
 
         final CheckFailed notOpen() {
             return new CheckFailed(
-                    "invocation " + name() + " is not open: it has ended, or never was");
+                    "invocation "
+                            + name()
+                            + " is not open: it has ended, or never was; see 'berth explain "
+                            + name()
+                            + "'");
         }
     }
 
