@@ -48,7 +48,9 @@ class SimulationTest {
         "3423, the recall of a cancelled booking is withdrawn without a word",
         "4031, a call is cancelled when its brief wait is over",
         "4824, a client hears of its placement only after a new version",
-        "5317, the newest call of a standing queue comes back to its head"
+        "5317, the newest call of a standing queue comes back to its head",
+        "6432, a recall is withdrawn while its worker is away",
+        "7480, a stop is due in the entry in which its worker comes back"
     })
     void shouldBeFollowedByTheTwin(final long seed, final String what) {
         final SimulationSettings settings = SimulationSettings.withSeed(seed).withBookings(true);

@@ -71,6 +71,9 @@ final class RecallFollower {
                         isAbove.computeIfAbsent(
                                 one.function, f -> isAboveLimit(f, box -> box.held));
                 one.isRecallUnclear |= one.isRecalled && !one.box.worker.isConnected();
+                if (one.isRecallUnclear) {
+                    one.recalledFor = null; // it may be withdrawn unheard
+                }
             }
         }
     }

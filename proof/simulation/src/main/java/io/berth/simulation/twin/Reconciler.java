@@ -120,6 +120,9 @@ final class Reconciler {
                 default -> {
                     if (message.has("commandNumber") && isNew(message)) {
                         onCommand(message, actual, started);
+                    } else if (message.name().equals("stopSandbox")) {
+                        // One that was due just before a welcome comes as a repeat.
+                        cell.perhaps.add(workerText(message, "stop ", "sandboxId"));
                     }
                 }
             }
