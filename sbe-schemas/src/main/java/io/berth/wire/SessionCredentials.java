@@ -12,6 +12,9 @@ import java.util.UUID;
  * readers take any bytes.
  */
 public final class SessionCredentials {
+    /** Streams from this id on carry the answers of sessions. */
+    public static final int FIRST_ANSWER_STREAM = 1 << 16;
+
     /** Random bytes in a challenge. */
     public static final int NONCE_LENGTH = 32;
 
@@ -122,7 +125,7 @@ public final class SessionCredentials {
 
     /** A stream id for the answers of a session that no stranger can guess and publish to. */
     public static int newAnswerStream() {
-        return new SecureRandom().nextInt(1 << 16, Integer.MAX_VALUE);
+        return new SecureRandom().nextInt(FIRST_ANSWER_STREAM, Integer.MAX_VALUE);
     }
 
     private static byte[] join(final byte[] first, final byte[] second) {

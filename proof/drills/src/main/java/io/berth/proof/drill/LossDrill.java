@@ -108,13 +108,17 @@ public final class LossDrill {
         final LossyNetwork.Counts before = network.counts();
         network.set(ALL, LossRate.NONE);
         network.set(phase.kinds(), phase.rate());
-        // A client of its own: it also connects while datagrams are lost.
-        final DrillLoad load = network.inThisJvm(() -> ctx.load(ctx.shape()));
+        // Clients of their own: they also connect while datagrams are lost.
+        final DrillLoad booked = network.inThisJvm(() -> ctx.load(ctx.shape()));
+        final DrillLoad load = network.inThisJvm(() -> ctx.load(ctx.shape().withoutBookings()));
         load.awaitMoreEnds(
                 ctx.settings().ratePerSecond() * (int) time.toSeconds(), time.plus(Harness.LIMIT));
         load.stop();
+        booked.stop();
+        ctx.checkRan(booked, booked.sent(), phase.name() + ": every call that may book runs");
+        booked.close();
         final LossyNetwork.Counts counts = network.counts().since(before);
-        final long longestMs = load.longestCallMs();
+        final long longestMs = Math.max(load.longestCallMs(), booked.longestCallMs());
         ctx.measured(phase.name() + "Calls", load.sent());
         ctx.measured(phase.name() + "LongestCallMs", longestMs);
         ctx.measured(phase.name() + "Elections", ctx.cluster().newestTerm() - term);

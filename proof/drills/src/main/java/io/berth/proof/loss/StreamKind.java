@@ -1,6 +1,7 @@
 package io.berth.proof.loss;
 
 import io.berth.client.transport.PayloadChannels;
+import io.berth.wire.SessionCredentials;
 
 /** The streams that Berth speaks over, told apart by their stream ids. */
 public enum StreamKind {
@@ -32,6 +33,6 @@ public enum StreamKind {
                 return kind;
             }
         }
-        return null;
+        return streamId >= SessionCredentials.FIRST_ANSWER_STREAM ? EGRESS : null;
     }
 }
