@@ -371,6 +371,10 @@ final class Recalls {
                             != WorkerState.DEAD.value()) {
                 core.invocations.command(booking, WorkerCommands.KEEP);
                 core.bookings.goesOn(booking);
+                // Other calls of its function and its tenant could not recall it meanwhile.
+                final int ofBooking = invocations.get(booking, InvocationTable.FUNCTION);
+                core.scheduler.mark(ofBooking);
+                core.scheduler.slotBooked(ofBooking);
             }
             booking = next;
         }

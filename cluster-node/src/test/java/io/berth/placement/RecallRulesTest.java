@@ -284,6 +284,19 @@ class RecallRulesTest {
     }
 
     @Test
+    void shouldRecallForAnotherFunctionOfTheTenantWhenARecallIsWithdrawn() {
+        final Said booking = book(first, cell.function("f"));
+        cell.tenantLimit("acme", 1);
+        second.invoke(0, 1, cell.function("g"), BOTH, LONG_MS);
+        ask(third, cell.function("h"), BOTH);
+        cell.out.clear();
+
+        second.cancel(0, 1);
+
+        assertEquals(List.of(token(booking)), tokens("recallBooking"));
+    }
+
+    @Test
     void shouldMakeRoomOnAWorkerByARecall() {
         final long f = cell.function(FunctionMaker.named("f").memoryMb(512).settings());
         final long g = cell.function(FunctionMaker.of("other", "g").memoryMb(512).settings());

@@ -50,7 +50,8 @@ class SimulationTest {
         "4824, a client hears of its placement only after a new version",
         "5317, the newest call of a standing queue comes back to its head",
         "6432, a recall is withdrawn while its worker is away",
-        "7480, a stop is due in the entry in which its worker comes back"
+        "7480, a stop is due in the entry in which its worker comes back",
+        "11080, a booking that was recalled for another function is wanted by its own"
     })
     void shouldBeFollowedByTheTwin(final long seed, final String what) {
         final SimulationSettings settings = SimulationSettings.withSeed(seed).withBookings(true);
