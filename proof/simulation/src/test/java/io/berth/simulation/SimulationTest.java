@@ -51,7 +51,8 @@ class SimulationTest {
         "5317, the newest call of a standing queue comes back to its head",
         "6432, a recall is withdrawn while its worker is away",
         "7480, a stop is due in the entry in which its worker comes back",
-        "11080, a booking that was recalled for another function is wanted by its own"
+        "11080, a booking that was recalled for another function is wanted by its own",
+        "11717, a worker with a stuck run begins to leave after the deadline of its drain"
     })
     void shouldBeFollowedByTheTwin(final long seed, final String what) {
         final SimulationSettings settings = SimulationSettings.withSeed(seed).withBookings(true);

@@ -397,8 +397,7 @@ final class NaiveCell extends NaiveSweeps {
             final WorkerEventKind kind,
             final boolean unknownSandbox) {
         if (kind == WorkerEventKind.DRAINING) {
-            worker.saidDraining = true;
-            stopIdle(worker);
+            saidDraining(worker);
             return;
         }
         final Box box = worker.boxes.get(sandboxId);

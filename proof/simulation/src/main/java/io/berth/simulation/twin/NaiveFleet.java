@@ -231,6 +231,15 @@ abstract class NaiveFleet extends NaiveState {
         stopIdle(worker);
     }
 
+    /** Past the deadline of a drain, what has got stuck since is told to stop again. */
+    void saidDraining(final Worker worker) {
+        worker.saidDraining = true;
+        stopIdle(worker);
+        if (isOver(worker)) {
+            drainIsOver(worker);
+        }
+    }
+
     void undrain(final Worker worker) {
         worker.isDrained = false;
         worker.isDrainOver = false;
