@@ -48,6 +48,8 @@
     <jackson.version>2.19.2</jackson.version>
     <!-- Metrics: the model and text format of Prometheus's own client; its instruments would be on the path of calls. -->
     <prometheus.version>1.10.0</prometheus.version>
+    <!-- HTTP of Runtime API and front end: trailers, back pressure, thousands of connections on one thread. -->
+    <netty.version>4.2.21.Final</netty.version>
     <!-- Benchmarks: warm-up, forks and allocation as the JDK's own people measure them. -->
     <jmh.version>1.37</jmh.version>
     <!-- Plots of the day simulator: draws PNG and SVG without a screen, without a service or another language. -->
@@ -90,6 +92,10 @@
           <exclusion><groupId>de.rototor.pdfbox</groupId><artifactId>graphics2d</artifactId></exclusion>
           <exclusion><groupId>com.madgag</groupId><artifactId>animated-gif-lib</artifactId></exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version>
+        <type>pom</type><scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version>
