@@ -210,6 +210,7 @@
       <validValue name="NONE" description="not set">0</validValue>
       <validValue name="HANDLER" description="a Java function loaded from a jar">1</validValue>
       <validValue name="SYNTHETIC" description="holds its slot for a given time">2</validValue>
+            <validValue name="PROCESS" description="a process that speaks the Runtime API; its code is the SHA-256 of a manifest, 64 hex digits; from feature level 2 on">3</validValue>
     </enum>
   </types>
 

@@ -4,7 +4,6 @@ import static io.berth.client.AdminNames.checkName;
 import static io.berth.client.AdminNames.checkNewName;
 
 import io.berth.config.JdkAccess;
-import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelInvocationEncoder;
@@ -29,12 +28,12 @@ import io.berth.schemas.protocol.ListInvocationsEncoder;
 import io.berth.schemas.protocol.ListTenantsEncoder;
 import io.berth.schemas.protocol.ListWorkersEncoder;
 import io.berth.schemas.protocol.MarkDigestEncoder;
-import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PolicyReplyDecoder;
 import io.berth.schemas.protocol.QueryStatusEncoder;
 import io.berth.schemas.protocol.RaiseCellEpochEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RestoreZoneEncoder;
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetFeatureLevelEncoder;
 import io.berth.schemas.protocol.SetLeaseEncoder;
@@ -48,10 +47,7 @@ import io.berth.schemas.protocol.WorkerPageDecoder;
 import io.berth.wire.NameText;
 import io.berth.wire.RecordFields;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongToIntFunction;
-import org.agrona.ExpandableArrayBuffer;
 
 /**
  * What an operator asks of a cell. Blocking, for one thread at a time. Every question is repeated
@@ -67,18 +63,13 @@ public final class AdminClient implements AutoCloseable {
     private static final AdminReply UNSUPPORTED =
             new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
 
-    private final AdminAnswers answers = new AdminAnswers();
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(1024);
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final AdminLink link;
-    private final long timeoutNs;
+    private final AdminQuestions questions;
 
     private AdminClient(
             final String ingressEndpoints,
             final String aeronDirectoryName,
             final Duration timeout) {
-        timeoutNs = timeout.toNanos();
-        link = new AdminLink(ingressEndpoints, aeronDirectoryName, answers);
+        questions = new AdminQuestions(ingressEndpoints, aeronDirectoryName, timeout);
     }
 
     /**
@@ -103,14 +94,14 @@ public final class AdminClient implements AutoCloseable {
      * this very question.
      */
     public AdminReply initialiseCell(final InitialCellSettings settings) {
-        final InitialiseCellEncoder message = new InitialiseCellEncoder();
-        RecordFields.write(settings, message.wrapAndApplyHeader(buffer, 0, header));
-        return command("initialise cell", message.encodedLength());
+        final InitialiseCellEncoder message = questions.begin(new InitialiseCellEncoder());
+        return questions.command("initialise cell", RecordFields.write(settings, message));
     }
 
     /**
      * Creates a function or changes it: a new version where a sandbox would differ. A new name must
-     * be one that every way of calling can say.
+     * be one that every way of calling can say. UNSUPPORTED_VERSION: a PROCESS below feature level
+     * 2.
      */
     public AdminReply createFunction(final FunctionSettings settings) {
         final String tenant = settings.tenant();
@@ -127,9 +118,11 @@ public final class AdminClient implements AutoCloseable {
                 name,
                 NameText.fault(name),
                 () -> describeFunction(tenant, name) != null);
-        final CreateFunctionEncoder message = new CreateFunctionEncoder();
-        RecordFields.write(settings, message.wrapAndApplyHeader(buffer, 0, header));
-        return command("create function", message.encodedLength());
+        if (settings.kind() == SandboxKind.PROCESS && !knowsBookings()) {
+            return UNSUPPORTED;
+        }
+        final CreateFunctionEncoder message = questions.begin(new CreateFunctionEncoder());
+        return questions.command("create function", RecordFields.write(settings, message));
     }
 
     /**
@@ -146,9 +139,8 @@ public final class AdminClient implements AutoCloseable {
         if (!knowsBookings()) {
             return UNSUPPORTED;
         }
-        final SetBookingsEncoder message = new SetBookingsEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).mode(mode).tenant(tenant).name(name);
-        return command("set bookings", message.encodedLength());
+        final SetBookingsEncoder message = questions.begin(new SetBookingsEncoder());
+        return questions.command("set bookings", message.mode(mode).tenant(tenant).name(name));
     }
 
     /** Whether the cell has feature level 2. Below, it answers no question about bookings. */
@@ -158,50 +150,42 @@ public final class AdminClient implements AutoCloseable {
 
     /** What the leader remembers of calls. */
     public Explanations explain() {
-        return new Explanations(link, answers, timeoutNs);
+        return new Explanations(questions);
     }
 
     /** Deletes a function. */
     public AdminReply deleteFunction(final String tenant, final String name) {
         checkName("tenant", tenant);
         checkName("function name", name);
-        final DeleteFunctionEncoder message = new DeleteFunctionEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).tenant(tenant).name(name);
-        final AdminReply reply = command("delete function", message.encodedLength());
+        final DeleteFunctionEncoder message = questions.begin(new DeleteFunctionEncoder());
+        message.tenant(tenant).name(name);
+        final AdminReply reply = questions.command("delete function", message);
         // A repeat finds nothing left to delete: the first copy did it.
-        return reply.reason() == RejectReason.UNKNOWN_FUNCTION && link.copiesSent() > 1
+        return reply.reason() == RejectReason.UNKNOWN_FUNCTION && questions.wasRepeated()
                 ? new AdminReply(reply.id(), reply.version(), RejectReason.NONE)
                 : reply;
     }
 
-    /**
-     * @return every function, page by page.
-     */
+    /** Every function, page by page. */
     public List<FunctionInfo> listFunctions() {
-        return pages(
+        return questions.pages(
                 "list functions",
-                cursor ->
-                        new ListFunctionsEncoder()
-                                .wrapAndApplyHeader(buffer, 0, header)
-                                .cursor(cursor)
-                                .encodedLength(),
+                cursor -> questions.begin(new ListFunctionsEncoder()).cursor(cursor),
                 FunctionPageDecoder.TEMPLATE_ID);
     }
 
-    /**
-     * @return the function, null: there is none of that name.
-     */
+    /** The function, null: there is none of that name. */
     public FunctionInfo describeFunction(final String tenant, final String name) {
         checkName("tenant", tenant);
         checkName("function name", name);
-        final DescribeFunctionEncoder message = new DescribeFunctionEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).tenant(tenant).name(name);
+        final DescribeFunctionEncoder message = questions.begin(new DescribeFunctionEncoder());
+        message.tenant(tenant).name(name);
         final String what = "describe function";
-        final Object answer = ask(what, message.encodedLength(), FunctionPageDecoder.TEMPLATE_ID);
+        final Object answer = questions.ask(what, message, FunctionPageDecoder.TEMPLATE_ID);
         if (answer instanceof final AdminReply reply && isNoSuchFunction(reply.reason())) {
             return null;
         }
-        final AdminAnswers.Page<FunctionInfo> page = accepted(what, answer);
+        final AdminAnswers.Page<FunctionInfo> page = AdminQuestions.accepted(what, answer);
         return page.items().isEmpty() ? null : page.items().get(0);
     }
 
@@ -236,18 +220,15 @@ public final class AdminClient implements AutoCloseable {
                 tenant,
                 NameText.tenantFault(tenant),
                 () -> describeTenant(tenant) != null);
-        final SetTenantEncoder message = new SetTenantEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header)
-                .concurrencyLimit(concurrencyLimit)
+        final SetTenantEncoder message = questions.begin(new SetTenantEncoder());
+        message.concurrencyLimit(concurrencyLimit)
                 .weight(weight)
                 .maxQueued(maxQueued)
                 .tenant(tenant);
-        return command("set tenant", message.encodedLength());
+        return questions.command("set tenant", message);
     }
 
-    /**
-     * @return the tenant, null: there is none of that name.
-     */
+    /** The tenant, null: there is none of that name. */
     public TenantInfo describeTenant(final String tenant) {
         checkName("tenant", tenant);
         return listTenants().stream()
@@ -256,34 +237,24 @@ public final class AdminClient implements AutoCloseable {
                 .orElse(null);
     }
 
-    /**
-     * @return every tenant, page by page.
-     */
+    /** Every tenant, page by page. */
     public List<TenantInfo> listTenants() {
-        return pages(
+        return questions.pages(
                 "list tenants",
-                cursor ->
-                        new ListTenantsEncoder()
-                                .wrapAndApplyHeader(buffer, 0, header)
-                                .cursor(cursor)
-                                .encodedLength(),
+                cursor -> questions.begin(new ListTenantsEncoder()).cursor(cursor),
                 TenantPageDecoder.TEMPLATE_ID);
     }
 
-    /**
-     * @return the policy in force.
-     */
+    /** The policy in force. */
     public PolicyInfo policy() {
-        final DescribePolicyEncoder message = new DescribePolicyEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header);
-        return info("policy", message.encodedLength(), PolicyReplyDecoder.TEMPLATE_ID);
+        final DescribePolicyEncoder message = questions.begin(new DescribePolicyEncoder());
+        return questions.info("policy", message, PolicyReplyDecoder.TEMPLATE_ID);
     }
 
     /** Sets the policy, on all nodes at one entry of the log. */
     public AdminReply setPolicy(final PolicySettings settings) {
-        final SetPolicyEncoder message = new SetPolicyEncoder();
-        RecordFields.write(settings, message.wrapAndApplyHeader(buffer, 0, header));
-        return command("set policy", message.encodedLength());
+        final SetPolicyEncoder message = questions.begin(new SetPolicyEncoder());
+        return questions.command("set policy", RecordFields.write(settings, message));
     }
 
     /**
@@ -296,36 +267,27 @@ public final class AdminClient implements AutoCloseable {
         if (!knowsBookings()) {
             return UNSUPPORTED;
         }
-        final SetLeaseEncoder message = new SetLeaseEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).leaseNs(lease.toNanos());
-        return command("set the lease", message.encodedLength());
+        final SetLeaseEncoder message = questions.begin(new SetLeaseEncoder());
+        return questions.command("set the lease", message.leaseNs(lease.toNanos()));
     }
 
     /** Sets when snapshots are taken and what of the log is kept, on all nodes. */
     public AdminReply setStorage(final StorageSettings settings) {
-        final SetStoragePolicyEncoder message = new SetStoragePolicyEncoder();
-        RecordFields.write(settings, message.wrapAndApplyHeader(buffer, 0, header));
-        return command("set storage", message.encodedLength());
+        final SetStoragePolicyEncoder message = questions.begin(new SetStoragePolicyEncoder());
+        return questions.command("set storage", RecordFields.write(settings, message));
     }
 
     /** Sets what the cell decides by from the next term on; it never goes back. */
     public AdminReply setFeatureLevel(final int level) {
-        final SetFeatureLevelEncoder message = new SetFeatureLevelEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).featureLevel(level);
-        return command("set the feature level", message.encodedLength());
+        final SetFeatureLevelEncoder message = questions.begin(new SetFeatureLevelEncoder());
+        return questions.command("set the feature level", message.featureLevel(level));
     }
 
-    /**
-     * @return every worker, page by page.
-     */
+    /** Every worker, page by page. */
     public List<WorkerInfo> listWorkers() {
-        return pages(
+        return questions.pages(
                 "list workers",
-                cursor ->
-                        new ListWorkersEncoder()
-                                .wrapAndApplyHeader(buffer, 0, header)
-                                .cursor(cursor)
-                                .encodedLength(),
+                cursor -> questions.begin(new ListWorkersEncoder()).cursor(cursor),
                 WorkerPageDecoder.TEMPLATE_ID);
     }
 
@@ -336,9 +298,9 @@ public final class AdminClient implements AutoCloseable {
      */
     public AdminReply drainWorker(final String worker, final Duration deadline) {
         checkName("worker", worker);
-        final DrainWorkerEncoder message = new DrainWorkerEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).deadlineNs(deadline.toNanos()).worker(worker);
-        return command("drain worker", message.encodedLength());
+        final DrainWorkerEncoder message = questions.begin(new DrainWorkerEncoder());
+        return questions.command(
+                "drain worker", message.deadlineNs(deadline.toNanos()).worker(worker));
     }
 
     /**
@@ -348,17 +310,15 @@ public final class AdminClient implements AutoCloseable {
      */
     public AdminReply forgetWorker(final String worker) {
         checkName("worker", worker);
-        final ForgetWorkerEncoder message = new ForgetWorkerEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).worker(worker);
-        return command("forget worker", message.encodedLength());
+        final ForgetWorkerEncoder message = questions.begin(new ForgetWorkerEncoder());
+        return questions.command("forget worker", message.worker(worker));
     }
 
     /** Takes a drain back. */
     public AdminReply undrainWorker(final String worker) {
         checkName("worker", worker);
-        final UndrainWorkerEncoder message = new UndrainWorkerEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).worker(worker);
-        return command("undrain worker", message.encodedLength());
+        final UndrainWorkerEncoder message = questions.begin(new UndrainWorkerEncoder());
+        return questions.command("undrain worker", message.worker(worker));
     }
 
     /**
@@ -369,61 +329,44 @@ public final class AdminClient implements AutoCloseable {
      */
     public AdminReply evacuateZone(final int zone, final Duration deadline) {
         checkZone(zone);
-        final EvacuateZoneEncoder message = new EvacuateZoneEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header)
-                .deadlineNs(deadline.toNanos())
-                .zone((short) zone);
-        return command("evacuate zone", message.encodedLength());
+        final EvacuateZoneEncoder message = questions.begin(new EvacuateZoneEncoder());
+        message.deadlineNs(deadline.toNanos()).zone((short) zone);
+        return questions.command("evacuate zone", message);
     }
 
     /** Takes an evacuation back; workers drained by name stay drained. @param zone 0 to 63. */
     public AdminReply restoreZone(final int zone) {
         checkZone(zone);
-        final RestoreZoneEncoder message = new RestoreZoneEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).zone((short) zone);
-        return command("restore zone", message.encodedLength());
+        final RestoreZoneEncoder message = questions.begin(new RestoreZoneEncoder());
+        return questions.command("restore zone", message.zone((short) zone));
     }
 
-    /**
-     * @return every open invocation, page by page; those that come and go meanwhile may be missed.
-     */
+    /** Every open invocation, page by page; those that come and go meanwhile may be missed. */
     public List<InvocationInfo> listInvocations() {
-        return pages(
+        return questions.pages(
                 "list invocations",
-                cursor ->
-                        new ListInvocationsEncoder()
-                                .wrapAndApplyHeader(buffer, 0, header)
-                                .cursor(cursor)
-                                .encodedLength(),
+                cursor -> questions.begin(new ListInvocationsEncoder()).cursor(cursor),
                 InvocationPageDecoder.TEMPLATE_ID);
     }
 
-    /**
-     * @return every client that holds calls back, page by page; none below feature level 2.
-     */
+    /** Every client that holds calls back, page by page; none below feature level 2. */
     public List<HeldCallsInfo> listHeldCalls() {
         if (!knowsBookings()) {
             return List.of();
         }
-        return pages(
+        return questions.pages(
                 "list held calls",
-                cursor ->
-                        new ListHeldCallsEncoder()
-                                .wrapAndApplyHeader(buffer, 0, header)
-                                .cursor(cursor)
-                                .encodedLength(),
+                cursor -> questions.begin(new ListHeldCallsEncoder()).cursor(cursor),
                 HeldCallsPageDecoder.TEMPLATE_ID);
     }
 
-    /**
-     * @return the invocation, null: it has ended, or never was.
-     */
+    /** The invocation, null: it has ended, or never was. */
     public InvocationInfo describeInvocation(final long invocationId) {
         final String what = "describe invocation";
-        final DescribeInvocationEncoder message = new DescribeInvocationEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).invocationId(invocationId);
+        final DescribeInvocationEncoder message = questions.begin(new DescribeInvocationEncoder());
+        message.invocationId(invocationId);
         final AdminAnswers.Page<InvocationInfo> page =
-                info(what, message.encodedLength(), InvocationPageDecoder.TEMPLATE_ID);
+                questions.info(what, message, InvocationPageDecoder.TEMPLATE_ID);
         if (page.reason() == RejectReason.NOT_INITIALISED) {
             throw new AdminException(what + ": refused, " + page.reason());
         }
@@ -435,31 +378,25 @@ public final class AdminClient implements AutoCloseable {
      * the worker decides, and {@link #describeInvocation} shows it until then.
      */
     public AdminReply cancelInvocation(final long invocationId) {
-        final CancelInvocationEncoder message = new CancelInvocationEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header).invocationId(invocationId);
-        final AdminReply reply = command("cancel invocation", message.encodedLength());
+        final CancelInvocationEncoder message = questions.begin(new CancelInvocationEncoder());
+        message.invocationId(invocationId);
+        final AdminReply reply = questions.command("cancel invocation", message);
         // A repeat finds what waited no more: the first copy ended it.
-        return reply.reason() == RejectReason.UNKNOWN_INVOCATION && link.copiesSent() > 1
+        return reply.reason() == RejectReason.UNKNOWN_INVOCATION && questions.wasRepeated()
                 ? new AdminReply(invocationId, 0, RejectReason.NONE)
                 : reply;
     }
 
-    /**
-     * @return counts of the state.
-     */
+    /** Counts of the state. */
     public CellStatus status() {
-        final QueryStatusEncoder message = new QueryStatusEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header);
-        return info("status", message.encodedLength(), StatusReplyDecoder.TEMPLATE_ID);
+        final QueryStatusEncoder message = questions.begin(new QueryStatusEncoder());
+        return questions.info("status", message, StatusReplyDecoder.TEMPLATE_ID);
     }
 
-    /**
-     * @return the cell epoch and what speaks against it.
-     */
+    /** The cell epoch and what speaks against it. */
     public CellEpochInfo cellEpoch() {
-        final DescribeCellEpochEncoder message = new DescribeCellEpochEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header);
-        return info("cell epoch", message.encodedLength(), CellEpochReplyDecoder.TEMPLATE_ID);
+        final DescribeCellEpochEncoder message = questions.begin(new DescribeCellEpochEncoder());
+        return questions.info("cell epoch", message, CellEpochReplyDecoder.TEMPLATE_ID);
     }
 
     /**
@@ -478,77 +415,30 @@ public final class AdminClient implements AutoCloseable {
             throw new IllegalArgumentException(
                     "cell epoch must be 1 to " + MAX_CELL_EPOCH + ": " + cellEpoch);
         }
-        final RaiseCellEpochEncoder message = new RaiseCellEpochEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header)
-                .settleNs(settle.toNanos())
+        final RaiseCellEpochEncoder message = questions.begin(new RaiseCellEpochEncoder());
+        message.settleNs(settle.toNanos())
                 .cellEpoch(cellEpoch)
                 .ignoreShown(ignoreShown ? BooleanType.TRUE : BooleanType.FALSE);
         final CellEpochInfo info =
-                info(
-                        "raise the cell epoch",
-                        message.encodedLength(),
-                        CellEpochReplyDecoder.TEMPLATE_ID);
+                questions.info("raise the cell epoch", message, CellEpochReplyDecoder.TEMPLATE_ID);
         // A repeat finds it raised: the first copy did it.
-        return info.cellEpoch() == cellEpoch && link.copiesSent() > 1 ? info.done() : info;
+        return info.cellEpoch() == cellEpoch && questions.wasRepeated() ? info.done() : info;
     }
 
     /** Marks an entry of the log, on which every node publishes position and both digests. */
     public DigestMarkInfo markDigest() {
-        final MarkDigestEncoder message = new MarkDigestEncoder();
-        message.wrapAndApplyHeader(buffer, 0, header);
-        return info("mark digest", message.encodedLength(), DigestMarkDecoder.TEMPLATE_ID);
+        final MarkDigestEncoder message = questions.begin(new MarkDigestEncoder());
+        return questions.info("mark digest", message, DigestMarkDecoder.TEMPLATE_ID);
     }
 
     /** Who may do what. */
     public AdminKeys keys() {
-        return new AdminKeys(this, link, timeoutNs);
+        return new AdminKeys(this, questions);
     }
 
     @Override
     public void close() {
-        link.close();
-    }
-
-    private <T> List<T> pages(
-            final String what, final LongToIntFunction questionFrom, final int templateId) {
-        final List<T> all = new ArrayList<>();
-        long cursor = 0;
-        do {
-            final AdminAnswers.Page<T> page =
-                    info(what, questionFrom.applyAsInt(cursor), templateId);
-            all.addAll(page.items());
-            if (page.nextCursor() <= cursor) {
-                throw new AdminException(what + ": the pages do not advance at " + cursor);
-            }
-            cursor = page.nextCursor();
-        } while (cursor != AdminAnswers.NO_MORE);
-        return all;
-    }
-
-    private AdminReply command(final String what, final int encodedLength) {
-        return (AdminReply) ask(what, encodedLength, AdminResultDecoder.TEMPLATE_ID);
-    }
-
-    private <T> T info(final String what, final int encodedLength, final int templateId) {
-        return accepted(what, ask(what, encodedLength, templateId));
-    }
-
-    /** Sends the question in the buffer. @return its answer, or the reply that refuses one. */
-    private Object ask(final String what, final int encodedLength, final int templateId) {
-        return link.ask(
-                what,
-                buffer,
-                MessageHeaderEncoder.ENCODED_LENGTH + encodedLength,
-                timeoutNs,
-                templateId);
-    }
-
-    @SuppressWarnings("unchecked")
-    static <T> T accepted(final String what, final Object answer) {
-        if (answer instanceof final AdminReply refusal) {
-            throw new AdminException(what + ": refused, " + refusal.reason());
-        }
-        return (T) answer;
+        questions.close();
     }
 
     private static boolean isNoSuchFunction(final RejectReason reason) {

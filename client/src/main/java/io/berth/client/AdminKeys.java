@@ -3,12 +3,10 @@ package io.berth.client;
 import io.berth.schemas.protocol.KeyPageDecoder;
 import io.berth.schemas.protocol.KeysChangedDecoder;
 import io.berth.schemas.protocol.ListKeysEncoder;
-import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.wire.AccessList;
 import io.berth.wire.KeyOrder;
 import io.berth.wire.KeyPages;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -24,21 +22,18 @@ public final class AdminKeys {
     public record Listing(AccessList list, long sessionsWithoutKey) {}
 
     private final AdminClient client;
-    private final AdminLink link;
-    private final long timeoutNs;
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final AdminQuestions questions;
 
-    AdminKeys(final AdminClient client, final AdminLink link, final long timeoutNs) {
+    AdminKeys(final AdminClient client, final AdminQuestions questions) {
         this.client = client;
-        this.link = link;
-        this.timeoutNs = timeoutNs;
+        this.questions = questions;
     }
 
     /** Has the cell change its keys, on all nodes at one entry of the log. */
     public void change(final KeyOrder order) {
         checkLevel();
         final String problem =
-                ask("change keys", order.write(buffer), KeysChangedDecoder.TEMPLATE_ID);
+                ask("change keys", order.write(questions.buffer), KeysChangedDecoder.TEMPLATE_ID);
         if (!problem.isEmpty()) {
             throw new AdminException(problem);
         }
@@ -50,11 +45,7 @@ public final class AdminKeys {
         AccessList list = AccessList.OPEN;
         long cursor = 0;
         while (true) {
-            final int length =
-                    new ListKeysEncoder()
-                            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                            .cursor(cursor)
-                            .limit();
+            final int length = questions.begin(new ListKeysEncoder()).cursor(cursor).limit();
             final KeyPageDecoder page = ask("list keys", length, KeyPageDecoder.TEMPLATE_ID);
             list = KeyPages.append(list, page);
             if (page.nextCursor() == KeyPages.NO_MORE) {
@@ -80,6 +71,6 @@ public final class AdminKeys {
     }
 
     private <T> T ask(final String what, final int length, final int templateId) {
-        return AdminClient.accepted(what, link.ask(what, buffer, length, timeoutNs, templateId));
+        return AdminQuestions.accepted(what, questions.ask(what, length, templateId));
     }
 }

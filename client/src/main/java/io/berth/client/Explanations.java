@@ -1,26 +1,19 @@
 package io.berth.client;
 
-import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.ExplainEncoder;
-import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.RecordFields;
 import java.util.List;
-import org.agrona.ExpandableArrayBuffer;
 
 /**
  * Asks the leader what it remembers of calls. Has the thread, session and timeout of its {@link
  * AdminClient}. Calls of tenants that the key does not have are not there.
  */
 public final class Explanations {
-    private final AdminLink link;
-    private final AdminAnswers answers;
-    private final long timeoutNs;
+    private final AdminQuestions questions;
 
-    Explanations(final AdminLink link, final AdminAnswers answers, final long timeoutNs) {
-        this.link = link;
-        this.answers = answers;
-        this.timeoutNs = timeoutNs;
+    Explanations(final AdminQuestions questions) {
+        this.questions = questions;
     }
 
     /**
@@ -42,20 +35,11 @@ public final class Explanations {
     }
 
     private List<ExplainedCall> ask(final CallId id, final String tenant, final String name) {
-        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        final ExplainEncoder question =
-                new ExplainEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        final ExplainEncoder question = questions.begin(new ExplainEncoder());
         RecordFields.write(id, question).tenant(tenant).name(name);
-        final List<ExplainedCall> calls = answers.explained;
+        final List<ExplainedCall> calls = questions.answers.explained;
         calls.clear();
-        final AdminReply reply =
-                (AdminReply)
-                        link.ask(
-                                "explain",
-                                buffer,
-                                question.limit(),
-                                timeoutNs,
-                                AdminResultDecoder.TEMPLATE_ID);
+        final AdminReply reply = questions.command("explain", question);
         if (reply.reason() == RejectReason.UNKNOWN_FUNCTION) {
             return null;
         }

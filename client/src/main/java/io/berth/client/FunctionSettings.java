@@ -11,7 +11,8 @@ import java.util.function.Consumer;
  * @param tenant name of the tenant, 1 to 64 bytes.
  * @param name name of the function, 1 to 64 bytes.
  * @param kind what runs in its sandboxes.
- * @param code HANDLER: path of the jar, #, class name. SYNTHETIC: empty.
+ * @param code HANDLER: path of the jar, #, class name. SYNTHETIC: empty. PROCESS: SHA-256 of the
+ *     manifest, 64 hex digits.
  * @param timeoutNs time limit of a run, 1 ms to 24 h.
  * @param keepAliveNs an idle sandbox is stopped after this, 1 ms to 24 h.
  * @param expectedStartUpNs first estimate of a start; SYNTHETIC: how long it takes.

@@ -167,16 +167,25 @@ public final class EgressPublisher implements PlacementOutput {
             if (message instanceof OperatorMessage answer) {
                 tellPreface(answer);
             }
-            if (message instanceof StartSandbox start
-                    && start.kind == SandboxKind.HANDLER
-                    && !reads(start.sessionId, 2)) {
-                start.code = CodeContent.without(start.code);
-            }
+            keepReadable(message);
             final int length = message.encode(buffer);
             if (message instanceof Placed placed) {
                 certify(placed);
             }
             send(message.sessionId, length);
+        }
+    }
+
+    /** Takes out what a released peer can't read. */
+    private void keepReadable(final EgressMessage message) {
+        if (message instanceof FunctionPage page && !reads(page.sessionId, 2)) {
+            page.forReleasedPeer();
+        } else if (message instanceof StartSandbox start && !reads(start.sessionId, 2)) {
+            if (start.kind == SandboxKind.HANDLER) {
+                start.code = CodeContent.without(start.code);
+            } else if (start.kind == SandboxKind.PROCESS) {
+                start.kind = SandboxKind.NONE; // it fails the start
+            }
         }
     }
 

@@ -38,6 +38,7 @@ public final class IngressAdapter {
     private int acceptedVersion = FeatureLevel.NEWEST;
     private final EntryFrame entry = new EntryFrame();
     private final RequestDecoder requests = new RequestDecoder();
+    private final OperatorDecoder operators = new OperatorDecoder();
 
     /**
      * @param commands the state machine.
@@ -61,6 +62,7 @@ public final class IngressAdapter {
     void featureLevel(final int featureLevel) {
         acceptedVersion = featureLevel;
         requests.featureLevel(featureLevel);
+        operators.featureLevel(featureLevel);
     }
 
     private boolean isSound(final DirectBuffer buffer, final int offset, final int length) {
@@ -132,8 +134,10 @@ public final class IngressAdapter {
         if (!isSound(buffer, offset, length)) {
             return false;
         }
+        final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+        final IngressMessage request = requests.read(entry, buffer, body);
         final IngressMessage message =
-                requests.read(entry, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
+                request != null ? request : operators.read(entry, buffer, body);
         if (message == null) {
             return false;
         }

@@ -75,7 +75,7 @@ final class FunctionService {
 
     // ---- functions
 
-    static boolean isValid(final PlacementCommands.FunctionSettings settings) {
+    boolean isValid(final PlacementCommands.FunctionSettings settings) {
         return settings != null
                 && Limits.isName(settings.tenant(), Limits.MAX_NAME_BYTES)
                 && Limits.isName(settings.name(), Limits.MAX_NAME_BYTES)
@@ -124,7 +124,10 @@ final class FunctionService {
                 : RejectReason.TOO_MANY_LABELS;
     }
 
-    private static boolean isValidCode(final SandboxKind kind, final String code) {
+    private boolean isValidCode(final SandboxKind kind, final String code) {
+        if (kind == SandboxKind.PROCESS) {
+            return state.level.isAtLeast(2) && Limits.isSha256(code);
+        }
         if (kind == SandboxKind.HANDLER) {
             return Limits.isName(code, Limits.MAX_CODE_BYTES);
         }
@@ -186,7 +189,7 @@ final class FunctionService {
 
     private boolean isSameSandbox(
             final int function, final PlacementCommands.FunctionSettings settings) {
-        return functions.get(function, FunctionTable.KIND) == settings.kind().value()
+        return functions.get(function, FunctionTable.KIND) == kindOf(function, settings)
                 && functions.get(function, FunctionTable.CODE).equals(settings.code())
                 && functions.get(function, FunctionTable.MEMORY_MB) == settings.memoryMb()
                 && functions.get(function, FunctionTable.TIMEOUT_NS) == settings.timeoutNs()
@@ -196,11 +199,23 @@ final class FunctionService {
                         == state.labels.bits(settings.labels());
     }
 
+    /**
+     * A released operator is shown a process as a handler, and says that back with other limits.
+     */
+    private int kindOf(final int function, final PlacementCommands.FunctionSettings settings) {
+        final boolean isSaidBack =
+                settings.kind() == SandboxKind.HANDLER
+                        && functions.get(function, FunctionTable.KIND)
+                                == SandboxKind.PROCESS.value()
+                        && functions.get(function, FunctionTable.CODE).equals(settings.code());
+        return (isSaidBack ? SandboxKind.PROCESS : settings.kind()).value();
+    }
+
     private void write(final int function, final PlacementCommands.FunctionSettings settings) {
         core.scheduler.beforeNewVersion(function);
         functions.add(function, FunctionTable.VERSION, 1);
         core.provisioned.newVersion(function);
-        functions.set(function, FunctionTable.KIND, settings.kind().value());
+        functions.set(function, FunctionTable.KIND, kindOf(function, settings));
         functions.set(function, FunctionTable.CODE, settings.code());
         functions.set(function, FunctionTable.TIMEOUT_NS, settings.timeoutNs());
         functions.set(function, FunctionTable.EXPECTED_START_UP_NS, settings.expectedStartUpNs());

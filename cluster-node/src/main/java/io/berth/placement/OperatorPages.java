@@ -9,6 +9,7 @@ import io.berth.schemas.protocol.InvocationPageEncoder;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.TenantPageEncoder;
 import io.berth.schemas.protocol.WorkerPageEncoder;
 import io.berth.schemas.protocol.WorkerState;
@@ -80,8 +81,15 @@ public final class OperatorPages {
         /** Null below feature level 2. */
         public Preface.OfFunctions preface;
 
+        private SandboxKind processShownAs = SandboxKind.PROCESS;
+
         public FunctionPage() {
             super(22);
+        }
+
+        /** Its reader knows no processes: they are shown as handlers. */
+        public void forReleasedPeer() {
+            processShownAs = SandboxKind.HANDLER;
         }
 
         @Override
@@ -119,7 +127,10 @@ public final class OperatorPages {
                         .memoryMb(Integer.toUnsignedLong(settings.memoryMb()))
                         .reservedConcurrency(settings.reservedConcurrency())
                         .maxQueued(Integer.toUnsignedLong(settings.maxQueued()))
-                        .kind(settings.kind())
+                        .kind(
+                                settings.kind() == SandboxKind.PROCESS
+                                        ? processShownAs
+                                        : settings.kind())
                         .version(Integer.toUnsignedLong(function.version()))
                         .inFlight(function.inFlight())
                         .queued(function.queued())

@@ -106,7 +106,7 @@ final class Operators {
             return;
         }
         final FunctionService service = core.functionService;
-        if (!FunctionService.isValid(settings)) {
+        if (!service.isValid(settings)) {
             answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
             return;
         }

@@ -45,6 +45,15 @@ public final class Limits {
         return ns >= MIN_DURATION_NS && ns <= MAX_PERIOD_NS;
     }
 
+    /** Whether the text is 64 hex digits in lower case. */
+    public static boolean isSha256(final String text) {
+        boolean isHex = text != null && text.length() == 64;
+        for (int i = 0; isHex && i < text.length(); i++) {
+            isHex = "0123456789abcdef".indexOf(text.charAt(i)) >= 0;
+        }
+        return isHex;
+    }
+
     public static boolean isIn(final long value, final long least, final long most) {
         return value >= least && value <= most;
     }

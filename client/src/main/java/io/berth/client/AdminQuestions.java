@@ -1,0 +1,91 @@
+package io.berth.client;
+
+import io.berth.schemas.protocol.AdminResultDecoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
+
+/** Puts the questions of an {@link AdminClient}, one at a time, and gives their answers. */
+final class AdminQuestions implements AutoCloseable {
+    final AdminAnswers answers = new AdminAnswers();
+    final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(1024);
+    private final AdminLink link;
+    private final long timeoutNs;
+
+    AdminQuestions(
+            final String ingressEndpoints,
+            final String aeronDirectoryName,
+            final Duration timeout) {
+        timeoutNs = timeout.toNanos();
+        link = new AdminLink(ingressEndpoints, aeronDirectoryName, answers);
+    }
+
+    /** Begins the next question; no other may be asked until this one is. */
+    <E extends MessageEncoderFlyweight> E begin(final E message) {
+        new MessageHeaderEncoder()
+                .wrap(buffer, 0)
+                .blockLength(message.sbeBlockLength())
+                .templateId(message.sbeTemplateId())
+                .schemaId(message.sbeSchemaId())
+                .version(message.sbeSchemaVersion());
+        message.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH);
+        return message;
+    }
+
+    AdminReply command(final String what, final MessageEncoderFlyweight message) {
+        return (AdminReply) ask(what, message, AdminResultDecoder.TEMPLATE_ID);
+    }
+
+    <T> T info(final String what, final MessageEncoderFlyweight message, final int templateId) {
+        return accepted(what, ask(what, message, templateId));
+    }
+
+    <T> List<T> pages(
+            final String what,
+            final LongFunction<MessageEncoderFlyweight> questionFrom,
+            final int templateId) {
+        final List<T> all = new ArrayList<>();
+        long cursor = 0;
+        do {
+            final AdminAnswers.Page<T> page = info(what, questionFrom.apply(cursor), templateId);
+            all.addAll(page.items());
+            if (page.nextCursor() <= cursor) {
+                throw new AdminException(what + ": the pages do not advance at " + cursor);
+            }
+            cursor = page.nextCursor();
+        } while (cursor != AdminAnswers.NO_MORE);
+        return all;
+    }
+
+    /** Its answer, or the reply that refuses one. */
+    Object ask(final String what, final MessageEncoderFlyweight message, final int templateId) {
+        return ask(what, message.limit(), templateId);
+    }
+
+    /** The same of so many bytes at the start of the buffer. */
+    Object ask(final String what, final int length, final int templateId) {
+        return link.ask(what, buffer, length, timeoutNs, templateId);
+    }
+
+    /** Whether the last answer may be that to a repeat of its question. */
+    boolean wasRepeated() {
+        return link.copiesSent() > 1;
+    }
+
+    @SuppressWarnings("unchecked")
+    static <T> T accepted(final String what, final Object answer) {
+        if (answer instanceof final AdminReply refusal) {
+            throw new AdminException(what + ": refused, " + refusal.reason());
+        }
+        return (T) answer;
+    }
+
+    @Override
+    public void close() {
+        link.close();
+    }
+}

@@ -1,0 +1,250 @@
+package io.berth.cluster;
+
+import io.berth.placement.IngressMessage;
+import io.berth.placement.OperatorRequests.CancelInvocation;
+import io.berth.placement.OperatorRequests.CreateFunction;
+import io.berth.placement.OperatorRequests.DeleteFunction;
+import io.berth.placement.OperatorRequests.DescribeCellEpoch;
+import io.berth.placement.OperatorRequests.DescribeFunction;
+import io.berth.placement.OperatorRequests.DescribeInvocation;
+import io.berth.placement.OperatorRequests.DescribePolicy;
+import io.berth.placement.OperatorRequests.DrainWorker;
+import io.berth.placement.OperatorRequests.EvacuateZone;
+import io.berth.placement.OperatorRequests.ForgetWorker;
+import io.berth.placement.OperatorRequests.InitialiseCell;
+import io.berth.placement.OperatorRequests.ListFunctions;
+import io.berth.placement.OperatorRequests.ListHeldCalls;
+import io.berth.placement.OperatorRequests.ListInvocations;
+import io.berth.placement.OperatorRequests.ListTenants;
+import io.berth.placement.OperatorRequests.ListWorkers;
+import io.berth.placement.OperatorRequests.MarkDigest;
+import io.berth.placement.OperatorRequests.QueryStatus;
+import io.berth.placement.OperatorRequests.RaiseCellEpoch;
+import io.berth.placement.OperatorRequests.RestoreZone;
+import io.berth.placement.OperatorRequests.SetBookings;
+import io.berth.placement.OperatorRequests.SetLease;
+import io.berth.placement.OperatorRequests.SetPolicy;
+import io.berth.placement.OperatorRequests.SetTenant;
+import io.berth.placement.OperatorRequests.UndrainWorker;
+import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.PolicySettings;
+import io.berth.schemas.protocol.BookingMode;
+import io.berth.schemas.protocol.CancelInvocationDecoder;
+import io.berth.schemas.protocol.CreateFunctionDecoder;
+import io.berth.schemas.protocol.DeleteFunctionDecoder;
+import io.berth.schemas.protocol.DescribeCellEpochDecoder;
+import io.berth.schemas.protocol.DescribeFunctionDecoder;
+import io.berth.schemas.protocol.DescribeInvocationDecoder;
+import io.berth.schemas.protocol.DescribePolicyDecoder;
+import io.berth.schemas.protocol.DrainWorkerDecoder;
+import io.berth.schemas.protocol.EvacuateZoneDecoder;
+import io.berth.schemas.protocol.ForgetWorkerDecoder;
+import io.berth.schemas.protocol.InitialiseCellDecoder;
+import io.berth.schemas.protocol.KeepAlivePolicy;
+import io.berth.schemas.protocol.ListFunctionsDecoder;
+import io.berth.schemas.protocol.ListHeldCallsDecoder;
+import io.berth.schemas.protocol.ListInvocationsDecoder;
+import io.berth.schemas.protocol.ListTenantsDecoder;
+import io.berth.schemas.protocol.ListWorkersDecoder;
+import io.berth.schemas.protocol.MarkDigestDecoder;
+import io.berth.schemas.protocol.PlacementPolicy;
+import io.berth.schemas.protocol.QueryStatusDecoder;
+import io.berth.schemas.protocol.RaiseCellEpochDecoder;
+import io.berth.schemas.protocol.RestoreZoneDecoder;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.schemas.protocol.SetBookingsDecoder;
+import io.berth.schemas.protocol.SetLeaseDecoder;
+import io.berth.schemas.protocol.SetPolicyDecoder;
+import io.berth.schemas.protocol.SetTenantDecoder;
+import io.berth.schemas.protocol.UndrainWorkerDecoder;
+import io.berth.wire.RecordFields;
+
+/** Reads what operators say. */
+final class OperatorDecoder extends IngressDecoder {
+    private SandboxKind newestKind = SandboxKind.PROCESS;
+
+    /** Takes the values that this level knows: a released node refuses all others. */
+    void featureLevel(final int featureLevel) {
+        newestKind = featureLevel < 2 ? SandboxKind.SYNTHETIC : SandboxKind.PROCESS;
+    }
+
+    @Override
+    IngressMessage read(final int templateId) {
+        return switch (templateId) {
+            case InitialiseCellDecoder.TEMPLATE_ID -> read(of(new InitialiseCellDecoder()));
+            case CreateFunctionDecoder.TEMPLATE_ID -> read(of(new CreateFunctionDecoder()));
+            case DeleteFunctionDecoder.TEMPLATE_ID -> read(of(new DeleteFunctionDecoder()));
+            case ListFunctionsDecoder.TEMPLATE_ID -> read(of(new ListFunctionsDecoder()));
+            case DescribeFunctionDecoder.TEMPLATE_ID -> read(of(new DescribeFunctionDecoder()));
+            case ListWorkersDecoder.TEMPLATE_ID -> read(of(new ListWorkersDecoder()));
+            case QueryStatusDecoder.TEMPLATE_ID -> read(of(new QueryStatusDecoder()));
+            case MarkDigestDecoder.TEMPLATE_ID -> read(of(new MarkDigestDecoder()));
+            case SetTenantDecoder.TEMPLATE_ID -> read(of(new SetTenantDecoder()));
+            case ListTenantsDecoder.TEMPLATE_ID -> read(of(new ListTenantsDecoder()));
+            case SetPolicyDecoder.TEMPLATE_ID -> read(of(new SetPolicyDecoder()));
+            case DescribePolicyDecoder.TEMPLATE_ID -> read(of(new DescribePolicyDecoder()));
+            case DrainWorkerDecoder.TEMPLATE_ID -> read(of(new DrainWorkerDecoder()));
+            case ForgetWorkerDecoder.TEMPLATE_ID -> read(of(new ForgetWorkerDecoder()));
+            case UndrainWorkerDecoder.TEMPLATE_ID -> read(of(new UndrainWorkerDecoder()));
+            case EvacuateZoneDecoder.TEMPLATE_ID -> read(of(new EvacuateZoneDecoder()));
+            case RestoreZoneDecoder.TEMPLATE_ID -> read(of(new RestoreZoneDecoder()));
+            case DescribeInvocationDecoder.TEMPLATE_ID -> read(of(new DescribeInvocationDecoder()));
+            case CancelInvocationDecoder.TEMPLATE_ID -> read(of(new CancelInvocationDecoder()));
+            case ListInvocationsDecoder.TEMPLATE_ID -> read(of(new ListInvocationsDecoder()));
+            case RaiseCellEpochDecoder.TEMPLATE_ID -> read(of(new RaiseCellEpochDecoder()));
+            case DescribeCellEpochDecoder.TEMPLATE_ID -> read(of(new DescribeCellEpochDecoder()));
+            case SetBookingsDecoder.TEMPLATE_ID -> read(of(new SetBookingsDecoder()));
+            case SetLeaseDecoder.TEMPLATE_ID -> read(of(new SetLeaseDecoder()));
+            case ListHeldCallsDecoder.TEMPLATE_ID -> read(of(new ListHeldCallsDecoder()));
+            default -> null;
+        };
+    }
+
+    // ---- the cell and its functions
+
+    private InitialiseCell read(final InitialiseCellDecoder m) {
+        return new InitialiseCell(
+                session, m.correlationId(), RecordFields.read(CellSettings.class, m, this::toInt));
+    }
+
+    private CreateFunction read(final CreateFunctionDecoder m) {
+        final SandboxKind kind = m.kind();
+        isSound = kind != SandboxKind.NONE && kind.value() <= newestKind.value();
+        return new CreateFunction(
+                session,
+                m.correlationId(),
+                new FunctionSettings(
+                        text(m::getTenant),
+                        text(m::getName),
+                        kind,
+                        text(m::getCode),
+                        m.timeoutNs(),
+                        m.keepAliveNs(),
+                        m.expectedStartUpNs(),
+                        toInt(m.memoryMb()),
+                        m.reservedConcurrency(),
+                        toInt(m.maxQueued()),
+                        toInt(m.provisionedConcurrency()),
+                        toInt(m.scaleUpSize()),
+                        text(m::getLabels)));
+    }
+
+    private DeleteFunction read(final DeleteFunctionDecoder m) {
+        return new DeleteFunction(session, m.correlationId(), text(m::getTenant), text(m::getName));
+    }
+
+    private ListFunctions read(final ListFunctionsDecoder m) {
+        return new ListFunctions(session, m.correlationId(), m.cursor());
+    }
+
+    private DescribeFunction read(final DescribeFunctionDecoder m) {
+        return new DescribeFunction(
+                session, m.correlationId(), text(m::getTenant), text(m::getName));
+    }
+
+    private QueryStatus read(final QueryStatusDecoder m) {
+        return new QueryStatus(session, m.correlationId());
+    }
+
+    private MarkDigest read(final MarkDigestDecoder m) {
+        return new MarkDigest(session, m.correlationId());
+    }
+
+    private RaiseCellEpoch read(final RaiseCellEpochDecoder m) {
+        return new RaiseCellEpoch(
+                session,
+                m.correlationId(),
+                m.cellEpoch(),
+                m.settleNs(),
+                toBoolean(m.ignoreShown()));
+    }
+
+    private DescribeCellEpoch read(final DescribeCellEpochDecoder m) {
+        return new DescribeCellEpoch(session, m.correlationId());
+    }
+
+    // ---- tenants, the policy, workers, zones and invocations
+
+    private SetTenant read(final SetTenantDecoder m) {
+        return new SetTenant(
+                session,
+                m.correlationId(),
+                text(m::getTenant),
+                toInt(m.concurrencyLimit()),
+                toInt(m.weight()),
+                toInt(m.maxQueued()));
+    }
+
+    private ListTenants read(final ListTenantsDecoder m) {
+        return new ListTenants(session, m.correlationId(), m.cursor());
+    }
+
+    private SetPolicy read(final SetPolicyDecoder m) {
+        final PlacementPolicy placement = m.placement();
+        final KeepAlivePolicy keepAlive = m.keepAlive();
+        isSound =
+                placement != PlacementPolicy.NULL_VAL
+                        && placement != PlacementPolicy.SBE_UNKNOWN
+                        && keepAlive != KeepAlivePolicy.NULL_VAL
+                        && keepAlive != KeepAlivePolicy.SBE_UNKNOWN;
+        return new SetPolicy(
+                session,
+                m.correlationId(),
+                RecordFields.read(PolicySettings.class, m, this::toInt));
+    }
+
+    private DescribePolicy read(final DescribePolicyDecoder m) {
+        return new DescribePolicy(session, m.correlationId());
+    }
+
+    private ListWorkers read(final ListWorkersDecoder m) {
+        return new ListWorkers(session, m.correlationId(), m.cursor());
+    }
+
+    private DrainWorker read(final DrainWorkerDecoder m) {
+        return new DrainWorker(session, m.correlationId(), text(m::getWorker), m.deadlineNs());
+    }
+
+    private ForgetWorker read(final ForgetWorkerDecoder m) {
+        return new ForgetWorker(session, m.correlationId(), text(m::getWorker));
+    }
+
+    private UndrainWorker read(final UndrainWorkerDecoder m) {
+        return new UndrainWorker(session, m.correlationId(), text(m::getWorker));
+    }
+
+    private EvacuateZone read(final EvacuateZoneDecoder m) {
+        return new EvacuateZone(session, m.correlationId(), m.zone(), m.deadlineNs());
+    }
+
+    private RestoreZone read(final RestoreZoneDecoder m) {
+        return new RestoreZone(session, m.correlationId(), m.zone());
+    }
+
+    private DescribeInvocation read(final DescribeInvocationDecoder m) {
+        return new DescribeInvocation(session, m.correlationId(), m.invocationId());
+    }
+
+    private CancelInvocation read(final CancelInvocationDecoder m) {
+        return new CancelInvocation(session, m.correlationId(), m.invocationId());
+    }
+
+    private ListInvocations read(final ListInvocationsDecoder m) {
+        return new ListInvocations(session, m.correlationId(), m.cursor());
+    }
+
+    private SetBookings read(final SetBookingsDecoder m) {
+        isSound = m.mode().value() <= BookingMode.OFF.value();
+        return new SetBookings(
+                session, m.correlationId(), text(m::getTenant), text(m::getName), m.mode());
+    }
+
+    private SetLease read(final SetLeaseDecoder m) {
+        return new SetLease(session, m.correlationId(), m.leaseNs());
+    }
+
+    private ListHeldCalls read(final ListHeldCallsDecoder m) {
+        return new ListHeldCalls(session, m.correlationId(), m.cursor());
+    }
+}
