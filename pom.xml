@@ -21,6 +21,7 @@
     <module>metrics</module>
     <module>cluster-node</module>
     <module>client</module>
+    <module>function-api</module>
     <module>worker</module>
     <module>ops-scripts</module>
     <module>proof/history</module>
@@ -71,6 +72,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId><version>${project.version}</version></dependency>
@@ -184,6 +186,14 @@
               </rules>
             </configuration>
           </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- An IDE shows the comments of what "install" has put into the local repository; "package" needs none. -->
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.3.1</version>
+        <executions>
+          <execution><id>sources</id><phase>verify</phase><goals><goal>jar-no-fork</goal></goals></execution>
         </executions>
       </plugin>
       <plugin>

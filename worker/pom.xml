@@ -10,6 +10,7 @@
   <artifactId>worker</artifactId>
 
   <dependencies>
+    <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
