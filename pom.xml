@@ -23,6 +23,7 @@
     <module>client</module>
     <module>function-api</module>
     <module>worker</module>
+    <module>front-end</module>
     <module>ops-scripts</module>
     <module>proof/history</module>
     <module>proof/simulation</module>
@@ -74,6 +75,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>

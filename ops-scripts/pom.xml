@@ -13,6 +13,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>

@@ -75,7 +75,7 @@ public final class MetricsServer implements AutoCloseable {
                 return;
             }
             switch (exchange.getRequestURI().getPath()) {
-                case "/metrics" -> metrics(exchange);
+                case "/metrics" -> send(exchange, 200, Samples.CONTENT_TYPE, scrape(process));
                 case "/live" -> judge(exchange, "live", process.whyNotLive());
                 case "/ready" -> judge(exchange, "ready", process.whyNotReady());
                 default -> say(exchange, 404, "here are /metrics, /live and /ready");
@@ -83,7 +83,8 @@ public final class MetricsServer implements AutoCloseable {
         }
     }
 
-    private void metrics(final HttpExchange exchange) throws IOException {
+    /** The metrics of a process and its JVM, as text of {@link Samples#CONTENT_TYPE}. */
+    public static byte[] scrape(final Monitored process) throws IOException {
         final Samples samples = new Samples();
         process.collect(samples);
         final ProcessHandle.Info info = ProcessHandle.current().info();
@@ -109,7 +110,7 @@ public final class MetricsServer implements AutoCloseable {
                 "area",
                 "heap");
         samples.add("jvm_memory_max_bytes", "Largest heap", jvm.maxMemory(), "area", "heap");
-        send(exchange, 200, Samples.CONTENT_TYPE, samples.toText());
+        return samples.toText();
     }
 
     private static void judge(final HttpExchange exchange, final String what, final String whyNot)

@@ -18,7 +18,7 @@ import java.util.Map;
 
 /** The values of one scrape. */
 public final class Samples {
-    static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
+    public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
     private static final String TOTAL = "_total";
 
     private final Map<String, CounterSnapshot.Builder> counters = new HashMap<>();

@@ -1,0 +1,77 @@
+package io.berth.front;
+
+import io.berth.client.transport.KeyFinder;
+import io.berth.config.ConfigurationException;
+import io.berth.config.ProcessLog;
+import io.berth.metrics.HttpAddress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Main class of a front end: one argument, the path of its properties file. SIGTERM drains it. Exit
+ * codes: 0 after a graceful stop, 1 unexpected, 2 configuration, 3 port in use.
+ */
+public final class BerthFrontEnd {
+    private static final int UNEXPECTED = 1;
+    private static final int USAGE = 2;
+    private static final int IN_USE = 3;
+    private static final long WATCH_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static volatile int exitCode;
+    private static volatile boolean isEnding;
+
+    private BerthFrontEnd() {}
+
+    public static void main(final String[] args) {
+        if (args.length != 1) {
+            System.err.println("usage: BerthFrontEnd <properties file>");
+            System.exit(USAGE);
+        }
+        final ProcessLog log = new ProcessLog(System.err, "berth front end");
+        // It takes a stack trace for every 128th buffer.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
+        try {
+            exitCode = run(FrontEndSettings.load(Path.of(args[0]), log), log);
+        } catch (final ConfigurationException problem) {
+            log.accept(problem.getMessage());
+            exitCode = USAGE;
+        } catch (final RuntimeException problem) {
+            log.accept("did not start: " + problem);
+            exitCode = UNEXPECTED;
+        }
+        System.exit(exitCode);
+    }
+
+    private static int run(final FrontEndSettings settings, final ProcessLog log) {
+        KeyFinder.prefer(settings.keyFile());
+        final FrontEnd frontEnd;
+        try {
+            frontEnd = FrontEnd.start(settings, log);
+        } catch (final IOException problem) {
+            log.accept(
+                    "%s=%s can't be used (%s): give an address of this host and a free TCP port"
+                            .formatted(HttpAddress.KEY, settings.url(), problem.getMessage()));
+            return IN_USE;
+        }
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> end(frontEnd, log), "berth-front-shutdown"));
+        log.accept(
+                "listens at "
+                        + settings.url()
+                        + (settings.accessKeys() == null ? ", without access keys" : ""));
+        while (frontEnd.whyNotLive() == null || isEnding) {
+            LockSupport.parkNanos(WATCH_NS);
+        }
+        log.accept("ends: " + frontEnd.whyNotLive());
+        return UNEXPECTED;
+    }
+
+    private static void end(final FrontEnd frontEnd, final ProcessLog log) {
+        isEnding = true;
+        frontEnd.close();
+        log.accept("has ended");
+        Runtime.getRuntime().halt(exitCode);
+    }
+}

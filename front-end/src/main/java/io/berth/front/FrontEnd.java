@@ -1,0 +1,110 @@
+package io.berth.front;
+
+import io.berth.config.BackgroundThread;
+import io.berth.front.access.KeyGate;
+import io.berth.front.access.LoopbackGate;
+import io.berth.front.cell.CellClients;
+import io.berth.front.http.Gate;
+import io.berth.front.http.HttpServer;
+import io.berth.front.http.Routes;
+import io.berth.front.invoke.Invoker;
+import io.berth.metrics.Monitored;
+import io.berth.metrics.Samples;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** A running front end: its routes, its server and its clients of the cell. */
+public final class FrontEnd implements Monitored, AutoCloseable {
+    private static final long CARE_PERIOD_MS = 1_000;
+    private static final long LAST_ANSWERS_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final FrontEndSettings settings;
+    private final Consumer<String> log;
+    private final CellClients cell;
+    private final HttpServer server;
+    private final BackgroundThread care = new BackgroundThread("berth-front-care", 0, this::care);
+
+    private FrontEnd(final FrontEndSettings settings, final Consumer<String> log) {
+        this.settings = settings;
+        this.log = log;
+        cell = new CellClients(settings.ingress(), log);
+        final Gate gate =
+                settings.accessKeys() == null
+                        ? new LoopbackGate()
+                        : new KeyGate(settings.accessKeys(), Clock.systemUTC());
+        server = new HttpServer(routes(), gate, settings.limits(), log);
+    }
+
+    private Routes routes() {
+        final Routes routes = new Routes();
+        final Invoker invoker = Invoker.of(cell.calls());
+
+        HealthRoutes.add(routes, this);
+        return routes;
+    }
+
+    /**
+     * Listens at once; calls wait until it has reached the cell.
+     *
+     * @throws IOException where its address can't be had.
+     */
+    public static FrontEnd start(final FrontEndSettings settings, final Consumer<String> log)
+            throws IOException {
+        final FrontEnd frontEnd = new FrontEnd(settings, log);
+        try {
+            frontEnd.server.listen(settings.address());
+        } catch (final IOException ex) {
+            frontEnd.close();
+            throw ex;
+        }
+        frontEnd.care.start();
+        return frontEnd;
+    }
+
+    private void care() {
+        while (!care.pause(CARE_PERIOD_MS)) {
+            cell.rest();
+            if (settings.accessKeys() != null) {
+                settings.accessKeys().refresh(log);
+            }
+        }
+    }
+
+    @Override
+    public String whyNotLive() {
+        return null;
+    }
+
+    @Override
+    public String whyNotReady() {
+        return cell.calls().isReady()
+                ? null
+                : "no session with the cell: it has no leader, or does not know this front end's key";
+    }
+
+    @Override
+    public void collect(final Samples samples) {
+        server.collect(samples);
+        samples.add(
+                "berth_front_ready",
+                "Whether it has a session with the cell",
+                whyNotReady() == null ? 1 : 0);
+    }
+
+    /**
+     * Lets calls finish. Those that take too long still get an answer: an SDK repeats what is cut
+     * off.
+     */
+    @Override
+    public void close() {
+        if (!server.drain(settings.drainNs())) {
+            log.accept("cancels the calls that have not ended within " + FrontEndSettings.DRAIN);
+        }
+        care.close();
+        cell.close();
+        server.drain(LAST_ANSWERS_NS);
+        server.close();
+    }
+}

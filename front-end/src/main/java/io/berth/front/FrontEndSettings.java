@@ -1,0 +1,141 @@
+package io.berth.front;
+
+import io.berth.client.InvokeOptions;
+import io.berth.client.protocol.ClientSettings;
+import io.berth.client.transport.IngressEndpoints;
+import io.berth.config.ConfigurationException;
+import io.berth.config.ProcessProperties;
+import io.berth.front.access.AccessKeys;
+import io.berth.front.http.HttpLimits;
+import io.berth.metrics.HttpAddress;
+import io.berth.wire.Identity;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The settings of a front end; docs/front-end.md has their keys.
+ *
+ * @param keyFile its key for the cell; null: where clients look for one.
+ * @param accessKeys null: there are none, and it serves this host alone.
+ * @param calls what every call is allowed.
+ * @param drainNs time for requests to be answered after SIGTERM.
+ */
+public record FrontEndSettings(
+        InetSocketAddress address,
+        String ingress,
+        Path keyFile,
+        AccessKeys accessKeys,
+        HttpLimits limits,
+        InvokeOptions calls,
+        long drainNs) {
+    public static final String INGRESS = "berth.cluster.ingress";
+    public static final String KEY = "berth.front.key";
+    public static final String ACCESS_KEYS = "berth.front.access.keys";
+    public static final String DRAIN = "berth.front.drain";
+    public static final int DEFAULT_PORT = 9_000;
+
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long DAY = TimeUnit.DAYS.toNanos(1);
+
+    private enum AtLimit {
+        REFUSE,
+        WAIT
+    }
+
+    /**
+     * @throws ConfigurationException with one line about the first value that is wrong.
+     */
+    public static FrontEndSettings load(final Path file, final Consumer<String> warnings) {
+        final ProcessProperties properties = ProcessProperties.load(file);
+        final Path accessKeys = properties.path(ACCESS_KEYS);
+        final FrontEndSettings settings =
+                new FrontEndSettings(
+                        address(properties),
+                        ingress(properties),
+                        keyFile(properties),
+                        accessKeys == null ? null : new AccessKeys(accessKeys),
+                        new HttpLimits(
+                                properties.number(
+                                        "berth.front.max.connections",
+                                        ClientSettings.MAX_SLOTS,
+                                        1,
+                                        1_000_000),
+                                properties.size(
+                                        "berth.front.body.memory",
+                                        Runtime.getRuntime().maxMemory() / 3,
+                                        1 << 20,
+                                        1L << 40),
+                                properties.durationNs(
+                                        "berth.front.idle.timeout", 120 * SECOND, SECOND, DAY)),
+                        calls(properties),
+                        properties.durationNs(DRAIN, 60 * SECOND, 0, DAY));
+        properties.refuseUnknown("berth.");
+        properties.warnings().forEach(warnings);
+        if (accessKeys == null && !settings.address.getAddress().isLoopbackAddress()) {
+            throw ProcessProperties.bad(
+                    HttpAddress.KEY,
+                    properties.text(HttpAddress.KEY),
+                    "an address on loopback, as " + ACCESS_KEYS + " is not set");
+        }
+        return settings;
+    }
+
+    private static InetSocketAddress address(final ProcessProperties properties) {
+        final InetSocketAddress named = HttpAddress.read(properties);
+        final InetSocketAddress address =
+                named == null
+                        ? new InetSocketAddress("127.0.0.1", DEFAULT_PORT)
+                        : new InetSocketAddress(named.getHostString(), named.getPort());
+        if (address.isUnresolved()) {
+            throw ProcessProperties.bad(
+                    HttpAddress.KEY, properties.text(HttpAddress.KEY), "an address of this host");
+        }
+        return address;
+    }
+
+    private static String ingress(final ProcessProperties properties) {
+        final String text =
+                properties.requiredText(INGRESS, "the nodes, as 0=host:port,1=host:port,…");
+        try {
+            return IngressEndpoints.parse(text);
+        } catch (final IllegalArgumentException ex) {
+            throw new ConfigurationException(INGRESS + ": " + ex.getMessage());
+        }
+    }
+
+    private static Path keyFile(final ProcessProperties properties) {
+        final Path file = properties.path(KEY);
+        try {
+            if (file != null) {
+                Identity.load(file);
+            }
+            return file;
+        } catch (final IllegalArgumentException ex) {
+            throw new ConfigurationException(KEY + ": " + ex.getMessage());
+        }
+    }
+
+    private static InvokeOptions calls(final ProcessProperties properties) {
+        final long callNs =
+                properties.durationNs("berth.front.call.timeout", 16 * 60 * SECOND, SECOND, DAY);
+        // By default a refusal comes before the Java SDK stops listening, after 30 s.
+        final long beginNs =
+                properties.durationNs("berth.front.begin.timeout", 25 * SECOND, SECOND / 10, DAY);
+        return InvokeOptions.defaults()
+                .withDeadline(Duration.ofNanos(callNs))
+                .withBeginWithin(Duration.ofNanos(Math.min(beginNs, callNs)))
+                .withMayWait(
+                        properties.choice("berth.front.at.limit", AtLimit.class, AtLimit.REFUSE)
+                                == AtLimit.WAIT);
+    }
+
+    /** Where it is reached, such as {@code http://127.0.0.1:9000}. */
+    public String url() {
+        return "http://"
+                + NetUtil.toSocketAddressString(address.getHostString(), address.getPort());
+    }
+}

@@ -1,0 +1,132 @@
+package io.berth.front.access;
+
+import io.berth.front.http.Caller;
+import io.berth.front.http.Gate;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Where access keys are set: a request is of the tenant whose key has signed it. */
+public final class KeyGate implements Gate {
+    private static final Duration MOST_SKEW = Duration.ofMinutes(5);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final Pattern TICKET =
+            Pattern.compile("Bearer (([\\w-]+)\\.(\\d{1,12})\\.\\w+)");
+
+    private final AccessKeys keys;
+    private final Clock clock;
+
+    public KeyGate(final AccessKeys keys, final Clock clock) {
+        this.keys = keys;
+        this.clock = clock;
+    }
+
+    @Override
+    public void admit(final Request request) {
+        if (!request.route().isOpen() && byTicket(request) == null) {
+            keyOf(signatureOf(request).keyId());
+        }
+    }
+
+    @Override
+    public Caller identify(final Request request) {
+        final Caller ofPage = byTicket(request);
+        if (ofPage != null) {
+            return ofPage;
+        }
+        final Signature signature = signatureOf(request);
+        final AccessKey key = keyOf(signature.keyId());
+        checkTime(request.headers().get(Signature.DATE, ""), signature.day());
+        if (!signature.service().equals("lambda")) {
+            throw invalid("The credential must be scoped to the service 'lambda'.");
+        }
+        if (!signature.headerNames().contains("host")) {
+            throw incomplete("The header Host must be signed.");
+        }
+        if (!signature.isOf(request, key.secret())) {
+            throw invalid(
+                    "The signature does not match. Check the secret access key, and that no proxy changes Host or path.");
+        }
+        return new Caller(key.tenant(), signature.region(), key.id());
+    }
+
+    /** Null where it shows none. */
+    private Caller byTicket(final Request request) {
+        final Matcher ticket = TICKET.matcher(request.headers().get("Authorization", ""));
+        if (!ticket.matches()) {
+            return null;
+        }
+        final AccessKey key = keyOf(ticket.group(2));
+        final Instant until = Instant.ofEpochSecond(Long.parseLong(ticket.group(3)));
+        if (!Hashes.areEqual(key.ticket(until), ticket.group(1))
+                || clock.instant().isAfter(until)) {
+            throw LambdaError.denied(
+                    "This link is wrong or has expired; 'berth front-end link' makes a new one.");
+        }
+        if (!request.route().isForPage()) {
+            throw LambdaError.denied("A link to the page does not allow this operation.");
+        }
+        return new Caller(key.tenant(), Caller.DEFAULT_REGION, key.id());
+    }
+
+    private static Signature signatureOf(final Request request) {
+        final String header = request.header("Authorization");
+        if (header == null) {
+            throw new LambdaError(
+                    403,
+                    "MissingAuthenticationTokenException",
+                    "Sign the request with an access key. For the page, 'berth front-end link' makes a link.");
+        }
+        final Signature signature = Signature.parse(header);
+        if (signature == null) {
+            throw incomplete(
+                    "The header Authorization must be of AWS4-HMAC-SHA256, with Credential, SignedHeaders and Signature.");
+        }
+        return signature;
+    }
+
+    private AccessKey keyOf(final String id) {
+        final AccessKey key = keys.find(id);
+        if (key == null) {
+            throw new LambdaError(
+                    403,
+                    "UnrecognizedClientException",
+                    "This front end does not know the access key; 'berth front-end add-key' makes one.");
+        }
+        return key;
+    }
+
+    private void checkTime(final String text, final String day) {
+        final Instant now = clock.instant();
+        try {
+            if (Duration.between(TIME.parse(text, Instant::from), now).abs().compareTo(MOST_SKEW)
+                    > 0) {
+                throw invalid(
+                        "Signature expired: %s is more than %s minutes from %s."
+                                .formatted(text, MOST_SKEW.toMinutes(), TIME.format(now)));
+            }
+        } catch (final DateTimeException ex) {
+            throw incomplete(
+                    "The header X-Amz-Date must be a time such as " + TIME.format(now) + ".");
+        }
+        if (!text.startsWith(day)) {
+            throw invalid("The credential must be scoped to the day of X-Amz-Date.");
+        }
+    }
+
+    private static LambdaError invalid(final String message) {
+        return new LambdaError(403, "InvalidSignatureException", message);
+    }
+
+    private static LambdaError incomplete(final String message) {
+        return new LambdaError(403, "IncompleteSignatureException", message);
+    }
+}

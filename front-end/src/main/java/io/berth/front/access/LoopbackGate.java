@@ -1,0 +1,55 @@
+package io.berth.front.access;
+
+import io.berth.front.http.Caller;
+import io.berth.front.http.Gate;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import java.util.regex.Pattern;
+
+/**
+ * Where no access keys are set: everybody on this host is the tenant {@code default}. A web page
+ * that a browser on this host shows is not, whether it asks across origins or has pointed a name of
+ * its own at loopback.
+ */
+public final class LoopbackGate implements Gate {
+    private static final String TENANT = "default";
+    private static final Caller UNSIGNED = new Caller(TENANT, Caller.DEFAULT_REGION, "");
+
+    /** Sandboxes reach their host at a link-local address. */
+    private static final String OWN =
+            "(?i)(?:(?:[a-z0-9.-]+\\.)?localhost|(?:127\\.\\d+|169\\.254)\\.\\d+\\.\\d+|\\[::1])(?::\\d+)?";
+
+    private static final Pattern OWN_HOST = Pattern.compile(OWN);
+    private static final Pattern LOCAL_ORIGIN = Pattern.compile("https?://" + OWN);
+
+    @Override
+    public void admit(final Request request) {
+        final String host = request.header("Host");
+        if (host != null && !OWN_HOST.matcher(host).matches()) {
+            throw foreign("Host", host);
+        }
+        final String origin = request.header("Origin");
+        if (origin != null && !LOCAL_ORIGIN.matcher(origin).matches()) {
+            throw foreign("Origin", origin);
+        }
+    }
+
+    /** Other pages of this host may use what is open, such as a function's URL, and no more. */
+    @Override
+    public Caller identify(final Request request) {
+        final String origin = request.header("Origin");
+        if (origin != null && !origin.equalsIgnoreCase(request.baseUrl())) {
+            throw foreign("Origin", origin);
+        }
+        final Signature signature = Signature.parse(request.header("Authorization"));
+        return signature == null
+                ? UNSIGNED
+                : new Caller(TENANT, signature.region(), signature.keyId());
+    }
+
+    private static LambdaError foreign(final String header, final String value) {
+        return LambdaError.denied(
+                "%s '%s' is foreign. Without access keys a front end serves localhost alone: see berth.front.access.keys."
+                        .formatted(header, value));
+    }
+}

@@ -1,0 +1,113 @@
+package io.berth.front.access;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.front.http.Request;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The Authorization header of AWS Signature Version 4. */
+record Signature(
+        String keyId,
+        String day,
+        String region,
+        String service,
+        String signedHeaders,
+        String value) {
+    static final String DATE = "X-Amz-Date";
+
+    private static final String ALGORITHM = "AWS4-HMAC-SHA256";
+    private static final String END = "aws4_request";
+    private static final Pattern FORM =
+            Pattern.compile(
+                    ALGORITHM
+                            + " +Credential=([^/]{1,128})/(\\d{8})/([\\w-]{1,64})/([\\w-]{1,64})/"
+                            + END
+                            + ", *SignedHeaders=([^, ]+), *Signature=(\\w+)");
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
+
+    /** Null where the header is missing or of another form. */
+    static Signature parse(final String header) {
+        final Matcher form = header == null ? null : FORM.matcher(header);
+        return form == null || !form.matches()
+                ? null
+                : new Signature(
+                        form.group(1),
+                        form.group(2),
+                        form.group(3),
+                        form.group(4),
+                        form.group(5),
+                        form.group(6));
+    }
+
+    /** In order, and each once however often it is named. */
+    Set<String> headerNames() {
+        return new TreeSet<>(Arrays.asList(signedHeaders.toLowerCase(Locale.ROOT).split(";")));
+    }
+
+    boolean isOf(final Request request, final String secret) {
+        final String signed =
+                String.join(
+                        "\n",
+                        ALGORITHM,
+                        request.header(DATE),
+                        String.join("/", day, region, service, END),
+                        Hashes.sha256Hex(canonical(request).getBytes(ISO_8859_1)));
+        return Hashes.areEqual(
+                Hashes.hmacChainHex("AWS4" + secret, day, region, service, END, signed), value);
+    }
+
+    /** The body is always hashed: what a header says of its hash proves nothing. */
+    private String canonical(final Request request) {
+        final StringBuilder headers = new StringBuilder();
+        for (final String name : headerNames()) {
+            final String values = String.join(",", request.headers().getAll(name));
+            headers.append(name)
+                    .append(':')
+                    .append(BLANKS.matcher(values).replaceAll(" "))
+                    .append('\n');
+        }
+        return String.join(
+                "\n",
+                request.method(),
+                path(request.rawPath()),
+                query(request.query()),
+                headers,
+                signedHeaders,
+                Hashes.sha256Hex(request.body()));
+    }
+
+    /** Clients encode the encoded path once more, and leave empty segments out. */
+    private static String path(final String raw) {
+        return encode(raw).replace("%2F", "/").replaceAll("//+", "/");
+    }
+
+    private static String query(final Map<String, List<String>> parameters) {
+        final Map<String, List<String>> sorted = new TreeMap<>();
+        parameters.forEach(
+                (name, values) ->
+                        sorted.put(
+                                encode(name),
+                                values.stream().map(Signature::encode).sorted().toList()));
+        final List<String> pairs = new ArrayList<>();
+        sorted.forEach((name, values) -> values.forEach(one -> pairs.add(name + '=' + one)));
+        return String.join("&", pairs);
+    }
+
+    private static String encode(final String text) {
+        return URLEncoder.encode(text, UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~");
+    }
+}

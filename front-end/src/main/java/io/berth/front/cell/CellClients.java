@@ -1,0 +1,116 @@
+package io.berth.front.cell;
+
+import io.berth.client.AdminClient;
+import io.berth.client.AdminException;
+import io.berth.client.BerthClient;
+import io.berth.client.InvokeClientContext;
+import io.berth.client.protocol.ClientSettings;
+import io.berth.front.http.LambdaError;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.agrona.CloseHelper;
+
+/**
+ * The two clients of the cell that all routes share: one for calls, which is always connected, and
+ * one for questions, which is there only while it is used. Safe from any thread.
+ */
+public final class CellClients implements AutoCloseable {
+    private static final Duration QUESTION_LIMIT = Duration.ofSeconds(10);
+    private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(4);
+    private static final int MOST_WORKERS = 1_024;
+
+    private final String ingress;
+    private final BerthClient calls;
+    private final ReentrantLock asking = new ReentrantLock(true);
+    private AdminClient admin;
+    private long askedNs;
+
+    /** Begins to connect, with the key that {@code KeyFinder} finds. */
+    public CellClients(final String ingress, final Consumer<String> log) {
+        this.ingress = ingress;
+        calls =
+                BerthClient.connect(
+                        new InvokeClientContext()
+                                .ingressEndpoints(ingress)
+                                .settings(
+                                        ClientSettings.defaults()
+                                                .with(
+                                                        draft ->
+                                                                draft.slotsWanted =
+                                                                        ClientSettings.MAX_SLOTS))
+                                .maxWorkerConnections(MOST_WORKERS)
+                                .errorHandler(error -> log.accept("client of the cell: " + error)));
+    }
+
+    /** Where the nodes are: {@code 0=host:port,1=host:port,…}. */
+    public String ingress() {
+        return ingress;
+    }
+
+    public BerthClient calls() {
+        return calls;
+    }
+
+    /**
+     * Asks the cell, one thread after the other. Blocks.
+     *
+     * @throws LambdaError where the cell does not answer, or an argument is wrong.
+     */
+    public <T> T ask(final Function<AdminClient, T> question) {
+        awaitTurn();
+        try {
+            if (admin == null) {
+                admin = AdminClient.connect(ingress, QUESTION_LIMIT);
+            }
+            return question.apply(admin);
+        } catch (final AdminException ex) {
+            throw LambdaError.service("The front end could not ask the cell: " + ex.getMessage());
+        } catch (final IllegalArgumentException ex) {
+            throw LambdaError.invalidParameter(ex.getMessage());
+        } finally {
+            askedNs = System.nanoTime();
+            asking.unlock();
+        }
+    }
+
+    private void awaitTurn() {
+        try {
+            if (asking.tryLock(QUESTION_LIMIT.toNanos(), TimeUnit.NANOSECONDS)) {
+                return;
+            }
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        }
+        throw LambdaError.service("The cell has not answered earlier questions yet.");
+    }
+
+    /**
+     * Gives back the session and the threads for questions where none was asked for some seconds.
+     */
+    public void rest() {
+        closeAdmin(KEPT_NS);
+    }
+
+    private void closeAdmin(final long unusedNs) {
+        if (asking.tryLock()) {
+            try {
+                if (System.nanoTime() - askedNs >= unusedNs) {
+                    CloseHelper.quietClose(admin);
+                    admin = null;
+                }
+            } finally {
+                asking.unlock();
+            }
+        }
+    }
+
+    /** Every open call ends, with what is known of it. */
+    @Override
+    public void close() {
+        calls.close();
+        closeAdmin(0);
+    }
+}

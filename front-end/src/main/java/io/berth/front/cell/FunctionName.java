@@ -1,0 +1,124 @@
+package io.berth.front.cell;
+
+import io.berth.front.http.Caller;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A function as a request names it. Region and account of an ARN choose nothing: the caller's key
+ * names the tenant.
+ *
+ * @param qualifier a version, an alias or {@code $LATEST}; null: none was said.
+ */
+public record FunctionName(String tenant, String region, String name, String qualifier) {
+    public static final String LATEST = "$LATEST";
+    public static final String ACCOUNT = "000000000000";
+
+    /** Both as Lambda's API defines them: refusals quote them. */
+    private static final Pattern NAME =
+            Pattern.compile(
+                    "(arn:(aws[a-zA-Z-]*)?:lambda:)?((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:)?"
+                            + "(\\d{12}:)?(function:)?([a-zA-Z0-9-_\\.]+)(:(\\$LATEST(\\.PUBLISHED)?|[a-zA-Z0-9-_]+))?");
+
+    private static final Pattern QUALIFIER =
+            Pattern.compile("\\$(LATEST(\\.PUBLISHED)?)|[a-zA-Z0-9-_$]+");
+    private static final int NAME_GROUP = 11;
+    private static final int QUALIFIER_GROUP = 13;
+    private static final int MAX_NAME = 256;
+    private static final int MAX_QUALIFIER = 128;
+
+    /** By {@code {name}} in the path and {@code Qualifier} in the query. */
+    public static FunctionName of(final Request request) {
+        return parse(request.caller(), request.parameter("name"), request.query("Qualifier"));
+    }
+
+    /**
+     * @param text a name, a partial or a whole ARN, each with or without a qualifier.
+     * @param qualifier one that was said beside it; null: none.
+     */
+    public static FunctionName parse(
+            final Caller caller, final String text, final String qualifier) {
+        final List<String> violations = new ArrayList<>();
+        if (qualifier != null) {
+            match(QUALIFIER, MAX_QUALIFIER, "qualifier", qualifier, violations);
+        }
+        // The ARNs that a caller was given hold its region, also one such as "local".
+        final String own = text.startsWith("arn:") ? arnPrefix(caller.region()) : null;
+        final boolean isOwn =
+                own != null && text.startsWith(own) && !NAME.matcher(own + "f").matches();
+        final Matcher form =
+                match(
+                        NAME,
+                        MAX_NAME,
+                        "functionName",
+                        isOwn ? text.substring(own.length()) : text,
+                        violations);
+        if (!violations.isEmpty()) {
+            throw LambdaError.validation(violations);
+        }
+        final String derived = form.group(QUALIFIER_GROUP);
+        if (derived != null && qualifier != null && !derived.equals(qualifier)) {
+            throw LambdaError.invalidParameter(
+                    "The derived qualifier from the function name does not match the specified qualifier.");
+        }
+        return new FunctionName(
+                caller.tenant(),
+                caller.region(),
+                form.group(NAME_GROUP),
+                derived == null ? qualifier : derived);
+    }
+
+    private static Matcher match(
+            final Pattern pattern,
+            final int maxLength,
+            final String field,
+            final String text,
+            final List<String> violations) {
+        final Matcher form = pattern.matcher(text);
+        if (text.length() > maxLength) {
+            violations.add(
+                    LambdaError.violation(
+                            text, field, "have length less than or equal to " + maxLength));
+        } else if (!form.matches()) {
+            violations.add(
+                    LambdaError.violation(
+                            text, field, "satisfy regular expression pattern: " + pattern));
+        }
+        return form;
+    }
+
+    private static String arnPrefix(final String region) {
+        return "arn:aws:lambda:" + region + ':' + ACCOUNT + ":function:";
+    }
+
+    /**
+     * @param other null: none.
+     */
+    public FunctionName withQualifier(final String other) {
+        return new FunctionName(tenant, region, name, other);
+    }
+
+    /** Whether it means what is not published. */
+    public boolean isLatest() {
+        return qualifier == null || qualifier.equals(LATEST);
+    }
+
+    /** With the qualifier, if one was said. */
+    public String arn() {
+        return arnPrefix(region) + name + (qualifier == null ? "" : ':' + qualifier);
+    }
+
+    /** As the cell says it: {@code NAME} or {@code NAME:QUALIFIER}. */
+    public String inCell() {
+        return isLatest() ? name : name + ':' + qualifier;
+    }
+
+    /** The refusal where there is no such function. */
+    public LambdaError notFound() {
+        return LambdaError.notFound("Function not found: " + arn());
+    }
+}

@@ -1,0 +1,103 @@
+package io.berth.front.http;
+
+import io.netty.handler.codec.http.HttpRequest;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Takes requests through the gate to their routes, and has an answer whatever happens there. */
+final class Dispatcher {
+    /** To hash or parse more would hold up the other connections of a thread. */
+    private static final int LARGE_BODY = 64 << 10;
+
+    private final Routes routes;
+    private final Gate gate;
+    private final Traffic traffic;
+    private final Consumer<String> log;
+    private final Executor forLarge = Routes.pool("berth-front-large", HttpServer.THREADS);
+
+    Dispatcher(
+            final Routes routes,
+            final Gate gate,
+            final Traffic traffic,
+            final Consumer<String> log) {
+        this.routes = routes;
+        this.gate = gate;
+        this.traffic = traffic;
+        this.log = log;
+    }
+
+    Request route(final HttpRequest head, final InetSocketAddress peer) {
+        final Request request = new Request(head, peer, gate);
+        request.routeBy(routes);
+        return request;
+    }
+
+    Upload admit(final Request request, final long contentLength) {
+        gate.admit(request);
+        return new Upload(traffic, request.route().maxBody(), contentLength);
+    }
+
+    /**
+     * @param answer hears once, on any thread, and releases the room of the body that it gets.
+     */
+    void dispatch(final Request request, final Upload upload, final Consumer<Response> answer) {
+        traffic.running.incrementAndGet();
+        request.body(upload.whole());
+        start(request)
+                .whenComplete(
+                        (response, failure) -> {
+                            upload.release();
+                            traffic.running.decrementAndGet();
+                            answer.accept(
+                                    withRoom(
+                                            failure == null
+                                                    ? response
+                                                    : errorOf(request, failure).response()));
+                        });
+    }
+
+    private CompletableFuture<Response> start(final Request request) {
+        try {
+            return request.body().length > LARGE_BODY
+                    ? CompletableFuture.completedFuture(request)
+                            .thenComposeAsync(Dispatcher::handle, forLarge)
+                    : handle(request);
+        } catch (final RuntimeException ex) {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+
+    private static CompletableFuture<Response> handle(final Request request) {
+        if (!request.route().isOpen()) {
+            request.caller();
+        }
+        return request.route().handler().handle(request);
+    }
+
+    Response withRoom(final Response response) {
+        return traffic.reserve(0, response.body().length)
+                ? response
+                : LambdaError.resultLost(
+                                "answers that are not read yet take all of berth.front.body.memory.")
+                        .response();
+    }
+
+    private LambdaError errorOf(final Request request, final Throwable failure) {
+        final Throwable cause =
+                failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof final LambdaError error) {
+            return error;
+        }
+        tell("request " + request.id(), cause);
+        return request.route()
+                .failure("the front end has failed; its log names request " + request.id() + ".");
+    }
+
+    void tell(final String what, final Throwable failure) {
+        final StackTraceElement[] trace = failure.getStackTrace();
+        log.accept(what + " failed: " + failure + (trace.length == 0 ? "" : " at " + trace[0]));
+    }
+}

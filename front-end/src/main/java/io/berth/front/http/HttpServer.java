@@ -1,0 +1,129 @@
+package io.berth.front.http;
+
+import io.berth.metrics.Samples;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Serves routes over HTTP/1.1, with a thread for every two processors. */
+public final class HttpServer implements AutoCloseable {
+    static final int THREADS =
+            Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
+
+    /** Tells a connection to take no further request. */
+    static final Object DRAIN = new Object();
+
+    private static final int MAX_LINE = 8 << 10;
+    private static final int MAX_HEADERS = 16 << 10;
+    private static final long DRAIN_POLL_NS = 5_000_000;
+
+    private final EventLoopGroup threads =
+            new MultiThreadIoEventLoopGroup(
+                    THREADS,
+                    new DefaultThreadFactory("berth-front-http", true),
+                    NioIoHandler.newFactory());
+    private final ChannelGroup connections = new DefaultChannelGroup(threads.next());
+    private final HttpLimits limits;
+    private final Traffic traffic;
+    private final Dispatcher dispatcher;
+    private Channel listener;
+
+    /**
+     * @param log hears of failures that are the server's own.
+     */
+    public HttpServer(
+            final Routes routes,
+            final Gate gate,
+            final HttpLimits limits,
+            final Consumer<String> log) {
+        this.limits = limits;
+        traffic = new Traffic(limits);
+        dispatcher = new Dispatcher(routes, gate, traffic, log);
+    }
+
+    /**
+     * Begins to serve.
+     *
+     * @return the port, which the system chooses where the address has 0.
+     */
+    public int listen(final InetSocketAddress address) throws IOException {
+        final ChannelFuture bound =
+                new ServerBootstrap()
+                        .group(threads)
+                        .channel(NioServerSocketChannel.class)
+                        .childOption(ChannelOption.SO_KEEPALIVE, true)
+                        .childHandler(
+                                new ChannelInitializer<>() {
+                                    @Override
+                                    protected void initChannel(final Channel channel) {
+                                        accept(channel);
+                                    }
+                                })
+                        .bind(address)
+                        .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException(bound.cause().getMessage(), bound.cause());
+        }
+        listener = bound.channel();
+        return ((InetSocketAddress) listener.localAddress()).getPort();
+    }
+
+    private void accept(final Channel channel) {
+        connections.add(channel);
+        channel.pipeline()
+                .addLast(
+                        new HttpRequestDecoder(
+                                new HttpDecoderConfig()
+                                        .setMaxInitialLineLength(MAX_LINE)
+                                        .setMaxHeaderSize(MAX_HEADERS)),
+                        new HttpResponseEncoder(),
+                        new Connection(dispatcher, traffic, limits));
+    }
+
+    /**
+     * Takes no more requests, and waits until those that it has are answered.
+     *
+     * @return whether they are.
+     */
+    public boolean drain(final long limitNs) {
+        if (listener != null) {
+            listener.close().awaitUninterruptibly();
+        }
+        final long startNs = System.nanoTime();
+        connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(DRAIN));
+        while (!connections.isEmpty() || traffic.running.get() > 0) {
+            if (System.nanoTime() - startNs > limitNs) {
+                return false;
+            }
+            LockSupport.parkNanos(DRAIN_POLL_NS);
+        }
+        return true;
+    }
+
+    /** Adds its metrics. */
+    public void collect(final Samples samples) {
+        traffic.collect(samples);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}

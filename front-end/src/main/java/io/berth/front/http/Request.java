@@ -1,0 +1,166 @@
+package io.berth.front.http;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** A request with its whole body. For one thread at a time. */
+public final class Request {
+    private static final byte[] NOTHING = {};
+
+    private final HttpRequest head;
+    private final QueryStringDecoder uri;
+    private final InetSocketAddress peer;
+    private final Gate gate;
+    private final String id = newId();
+    private Route route;
+    private String[] segments;
+    private byte[] body = NOTHING;
+    private Caller caller;
+
+    Request(final HttpRequest head, final InetSocketAddress peer, final Gate gate) {
+        this.head = head;
+        this.peer = peer;
+        this.gate = gate;
+        uri =
+                QueryStringDecoder.builder()
+                        .semicolonIsNormalChar(true)
+                        .maxParams(Integer.MAX_VALUE)
+                        .build(head.uri());
+    }
+
+    /** A random UUID. It is no secret, and a secure source would cost every call a lock. */
+    private static String newId() {
+        final Random random = ThreadLocalRandom.current();
+        return new UUID(
+                        random.nextLong() & ~0xF000L | 0x4000L,
+                        random.nextLong() >>> 2 | Long.MIN_VALUE)
+                .toString();
+    }
+
+    void routeBy(final Routes routes) {
+        segments = rawPath().split("/", -1);
+        route = routes.find(method(), segments);
+    }
+
+    /** What its answer has as {@code x-amzn-RequestId}, unless the route sets another. */
+    public String id() {
+        return id;
+    }
+
+    public Route route() {
+        return route;
+    }
+
+    public String method() {
+        return head.method().name();
+    }
+
+    /** As it was sent, percent-encoded. */
+    public String rawPath() {
+        return uri.rawPath();
+    }
+
+    /** As it was sent, without the question mark. */
+    public String rawQuery() {
+        return uri.rawQuery();
+    }
+
+    /** What stands for {@code {name}} in the route's pattern, decoded. */
+    public String parameter(final String name) {
+        try {
+            return QueryStringDecoder.decodeComponent(
+                    segments[route.indexOf(name)].replace("+", "%2B"));
+        } catch (final IllegalArgumentException ex) {
+            throw LambdaError.invalidParameter("The path is not percent-encoded: " + rawPath());
+        }
+    }
+
+    /** What stands for {@code *} in the route's pattern, as it was sent, with a slash before it. */
+    public String rest() {
+        return "/"
+                + String.join(
+                        "/", Arrays.copyOfRange(segments, route.fixedLength(), segments.length));
+    }
+
+    /** The parameters of the query, decoded. */
+    public Map<String, List<String>> query() {
+        try {
+            return uri.parameters();
+        } catch (final IllegalArgumentException ex) {
+            throw LambdaError.invalidParameter("The query is not percent-encoded: " + rawQuery());
+        }
+    }
+
+    /** The first value of that name; null: there is none. */
+    public String query(final String name) {
+        final List<String> values = query().get(name);
+        return values == null ? null : values.get(0);
+    }
+
+    public HttpHeaders headers() {
+        return head.headers();
+    }
+
+    /** The first value of that name; null: there is none. */
+    public String header(final String name) {
+        return head.headers().get(name);
+    }
+
+    public byte[] body() {
+        return body;
+    }
+
+    void body(final byte[] bytes) {
+        body = bytes;
+    }
+
+    /** The body, which must be a JSON object or empty. */
+    public ObjectNode json() {
+        try {
+            if ((body.length == 0 ? Json.object() : Json.MAPPER.readTree(body))
+                    instanceof final ObjectNode object) {
+                return object;
+            }
+            throw LambdaError.invalidContent("The request body must be a JSON object.");
+        } catch (final IOException ex) {
+            throw LambdaError.invalidContent(
+                    "Could not parse request body into json: " + ex.getMessage());
+        }
+    }
+
+    /** The address of the other end of its connection. */
+    public String sourceIp() {
+        return peer.getAddress().getHostAddress();
+    }
+
+    /** Where the peer has reached the front end, such as {@code http://localhost:9000}. */
+    public String baseUrl() {
+        return ("https".equals(header("X-Forwarded-Proto")) ? "https://" : "http://")
+                + headers().get("Host", "localhost");
+    }
+
+    /**
+     * Whose it is. On a route that is {@link Route#open} it is this that checks, and may refuse.
+     */
+    public Caller caller() {
+        if (caller == null) {
+            caller = gate.identify(this);
+        }
+        return caller;
+    }
+
+    /** The caller's tenant. */
+    public String tenant() {
+        return caller().tenant();
+    }
+}

@@ -1,0 +1,82 @@
+package io.berth.front.http;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+
+/** An answer. Made for one request. */
+public final class Response {
+    public static final String JSON = "application/json";
+    private static final byte[] NOTHING = {};
+
+    private final int status;
+    private final HttpHeaders headers = new DefaultHttpHeaders();
+    private final byte[] body;
+    private final Chunks chunks;
+
+    private Response(
+            final int status, final String contentType, final byte[] body, final Chunks chunks) {
+        this.status = status;
+        this.body = body;
+        this.chunks = chunks;
+        if (contentType != null) {
+            headers.set(HttpHeaderNames.CONTENT_TYPE, contentType);
+        }
+    }
+
+    /**
+     * @param contentType null: none is said.
+     */
+    public static Response of(final int status, final String contentType, final byte[] body) {
+        return new Response(status, contentType, body, null);
+    }
+
+    public static Response empty(final int status) {
+        return of(status, null, NOTHING);
+    }
+
+    /**
+     * @param value a tree, map, list or record.
+     */
+    public static Response json(final int status, final Object value) {
+        return of(status, JSON, Json.bytes(value));
+    }
+
+    public static Response streamed(
+            final int status, final String contentType, final Chunks chunks) {
+        return new Response(status, contentType, NOTHING, chunks);
+    }
+
+    /**
+     * Adds a header. Those that frame the body are the server's, which overwrites them.
+     *
+     * @throws IllegalArgumentException where HTTP does not allow the name or the value.
+     */
+    public Response header(final String name, final String value) {
+        headers.add(name, value);
+        return this;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public HttpHeaders headers() {
+        return headers;
+    }
+
+    public byte[] body() {
+        return body;
+    }
+
+    /** Null where the body is whole. */
+    public Chunks chunks() {
+        return chunks;
+    }
+
+    void abandon() {
+        if (chunks != null) {
+            chunks.abandon();
+        }
+    }
+}

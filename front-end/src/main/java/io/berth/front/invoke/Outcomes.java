@@ -1,0 +1,72 @@
+package io.berth.front.invoke;
+
+import io.berth.client.InvocationResult;
+import io.berth.client.protocol.EndReason;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.LambdaError;
+
+/**
+ * What the end of a call means in Lambda's words. Only what has certainly not run gets 429 or 5xx.
+ */
+public final class Outcomes {
+    private Outcomes() {}
+
+    /** The refusal; null where the function has answered or failed by itself. */
+    public static LambdaError refusal(final FunctionName function, final InvocationResult result) {
+        if (result.reason() == EndReason.RESULT_LOST) {
+            return LambdaError.resultLost(result.message());
+        }
+        return switch (result.end()) {
+            case RAN -> null;
+            case UNKNOWN -> LambdaError.outcomeUnknown(result.message());
+            case NOT_RUN -> notRun(function, result);
+        };
+    }
+
+    private static LambdaError notRun(final FunctionName function, final InvocationResult result) {
+        return switch (why(result)) {
+            case START_FAILED -> null;
+            case UNKNOWN_FUNCTION, UNKNOWN_TENANT, INVALID_ARGUMENT -> notFound(function);
+            case NOT_ALLOWED ->
+                    LambdaError.denied("The cell refuses the front end's key: " + result.message());
+            case PAYLOAD_TOO_LARGE ->
+                    LambdaError.tooLarge(
+                            result.message()
+                                    + "; 'berth policy set --max-payload' raises the cell's limit.");
+            case CANCELLED -> LambdaError.conflict("The call was cancelled before it began.");
+            case FUNCTION_CONCURRENCY, FUNCTION_DISABLED ->
+                    throttled("ReservedFunctionConcurrentInvocationLimitExceeded", result);
+            case TENANT_CONCURRENCY,
+                    UNRESERVED_CONCURRENCY,
+                    TENANT_QUEUE_FULL,
+                    FAIR_SHARE,
+                    NO_CAPACITY,
+                    TOO_MANY_SANDBOXES,
+                    TOO_MANY_INVOCATIONS,
+                    SANDBOX_EXPECTED,
+                    DEADLINE ->
+                    throttled("ConcurrentInvocationLimitExceeded", result);
+            case QUEUE_FULL, SCALE_UP_RATE ->
+                    throttled("FunctionInvocationRateLimitExceeded", result);
+            case CLIENT_QUEUE_FULL -> LambdaError.busy(result.message());
+            case NO_LABELLED_WORKER ->
+                    new LambdaError(502, "ResourceNotReadyException", result.message());
+            default -> LambdaError.service(result.message());
+        };
+    }
+
+    private static EndReason why(final InvocationResult result) {
+        return result.reason() == EndReason.DEADLINE && result.cause() != EndReason.NONE
+                ? result.cause()
+                : result.reason();
+    }
+
+    static LambdaError notFound(final FunctionName function) {
+        return (function.isLatest() ? function.withQualifier(FunctionName.LATEST) : function)
+                .notFound();
+    }
+
+    private static LambdaError throttled(final String reason, final InvocationResult result) {
+        return LambdaError.throttled(reason, result.retryAfterNs(), result.message());
+    }
+}

@@ -1,0 +1,2 @@
+/** Invoke and InvokeWithResponseStream. */
+package io.berth.front.invoke;
