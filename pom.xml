@@ -19,8 +19,9 @@
     <module>sbe-schemas</module>
     <module>media-driver</module>
     <module>metrics</module>
-    <module>cluster-node</module>
     <module>client</module>
+    <module>code-store</module>
+    <module>cluster-node</module>
     <module>function-api</module>
     <module>worker</module>
     <module>front-end</module>
@@ -48,6 +49,8 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- JSON of the commands that measure or report. -->
     <jackson.version>2.19.2</jackson.version>
+    <!-- The code of functions: the JDK's zip classes know neither modes nor links. -->
+    <compress.version>1.28.0</compress.version>
     <!-- Metrics: the model and text format of Prometheus's own client; its instruments would be on the path of calls. -->
     <prometheus.version>1.10.0</prometheus.version>
     <!-- HTTP of Runtime API and front end: trailers, back pressure, thousands of connections on one thread. -->
@@ -72,6 +75,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>media-driver</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
@@ -86,6 +90,10 @@
       <dependency><groupId>uk.co.real-logic</groupId><artifactId>sbe-tool</artifactId><version>${sbe.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${compress.version}</version></dependency>
+      <!-- As commons-compress wants them; libraries of tests and benchmarks name older ones. -->
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.20.0</version></dependency>
+      <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>1.19.0</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>

@@ -1,9 +1,12 @@
 package io.berth.node;
 
+import io.berth.code.CodeKey;
+import io.berth.code.CodeStore;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,6 +18,7 @@ import java.util.regex.Pattern;
 /** A directory that a backup is written to. Closed before it is complete, it keeps none of it. */
 final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
     private static final Pattern SEGMENT = Pattern.compile("archive/\\d{1,19}-\\d{1,19}\\.rec");
+    private static final String CODE = CodeStore.DIRECTORY + '/';
     private static final Set<String> OTHERS =
             Set.of(SnapshotBackup.CATALOG, SnapshotBackup.RECORDING_LOG, BackupManifest.FILE);
 
@@ -26,10 +30,30 @@ final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
                 Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
     }
 
-    /** Names may come from the network: only those of a backup are taken. */
     @Override
     public void put(final String name, final SnapshotBackup.Content content) throws IOException {
-        if (!OTHERS.contains(name) && !SEGMENT.matcher(name).matches()) {
+        final Path file = place(name);
+        made.add(Files.createFile(file));
+        try (OutputStream out = Files.newOutputStream(file)) {
+            content.writeTo(out);
+        }
+    }
+
+    /** Eight backups would else hold the same code eight times. */
+    @Override
+    public void putFixed(final String name, final Path file) throws IOException {
+        try {
+            made.add(Files.createLink(place(name), file));
+        } catch (final FileSystemException onAnotherDisk) {
+            SnapshotBackup.Target.super.putFixed(name, file);
+        }
+    }
+
+    /** Names may come from the network: only those of a backup are taken. */
+    private Path place(final String name) throws IOException {
+        final boolean isCode =
+                name.startsWith(CODE) && CodeKey.isFileName(name.substring(CODE.length()));
+        if (!isCode && !OTHERS.contains(name) && !SEGMENT.matcher(name).matches()) {
             throw new IOException("it has a file that belongs to no backup");
         }
         final Path file = directory.resolve(name);
@@ -41,10 +65,7 @@ final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
                             PosixFilePermissions.asFileAttribute(
                                     PosixFilePermissions.fromString("rwx------"))));
         }
-        made.add(Files.createFile(file));
-        try (OutputStream out = Files.newOutputStream(file)) {
-            content.writeTo(out);
-        }
+        return file;
     }
 
     /** Brings all to the disk, where it stays. */

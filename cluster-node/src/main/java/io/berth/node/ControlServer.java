@@ -3,17 +3,20 @@ package io.berth.node;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.ServiceWindow;
+import io.berth.control.ControlException;
+import io.berth.control.ControlGate;
+import io.berth.control.Fields;
 import io.berth.metrics.HttpServers;
 import io.berth.placement.CellOverview;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -24,19 +27,17 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Does for an operator what only this node can: HTTP on the address and port number of its ingress.
- * It reads counters and files on threads of its own, so it is off the path of calls and needs no
- * majority. {@link ControlClient} is the other side.
+ * Does what only this node can: HTTP on the address and port number of its ingress. It reads
+ * counters and files on threads of its own, so it is off the path of calls and needs no majority.
+ * {@link ControlClient} is the other side.
  */
 final class ControlServer implements AutoCloseable {
-    private static final int THREADS = 8;
-    private static final int CONNECTIONS = 64;
+
     private static final long IDLE_THREAD_S = 30;
     private static final long CATCH_UP_MS = 2_000;
 
-    /** Not for keys that may have been withdrawn while the node was away. */
-    private static final Set<String> NEED_CURRENT_KEYS =
-            Set.of("/overview", "/backup", "/snapshot", "/purge", "/restart");
+    /** All else is not for keys that may have been withdrawn while the node was away. */
+    private static final Set<String> OF_ITSELF = Set.of("/report", "/disk", "/snapshots");
 
     private final NodeConfiguration configuration;
     private final Consumer<String> log;
@@ -46,12 +47,13 @@ final class ControlServer implements AutoCloseable {
     private final long run = ThreadLocalRandom.current().nextLong();
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(
-                    THREADS,
-                    THREADS,
+                    0,
+                    HttpServers.MOST_CONNECTIONS,
                     IDLE_THREAD_S,
                     TimeUnit.SECONDS,
-                    new ArrayBlockingQueue<>(CONNECTIONS),
+                    new SynchronousQueue<>(),
                     ControlServer::newThread);
+    private final Map<String, ControlRoute> routes = new ConcurrentHashMap<>();
     private volatile NodeAccess access;
     private volatile ServiceWindow service;
     private HttpServer server;
@@ -82,7 +84,7 @@ final class ControlServer implements AutoCloseable {
                         configuration.nodeDir(),
                         configuration.aeronDir());
         access = new NodeAccess(configuration, log);
-        threads.allowCoreThreadTimeOut(true);
+
         final String address = configuration.self().ingress();
         try {
             server =
@@ -100,6 +102,11 @@ final class ControlServer implements AutoCloseable {
                             + e.getMessage()
                             + "): 'berth cluster' does not reach this node by address");
         }
+    }
+
+    /** Serves a further path, once the node has caught up. To be called before {@link #admitBy}. */
+    void route(final String path, final ControlRoute route) {
+        routes.put(path, route);
     }
 
     /** Takes the keys from the node that now runs. */
@@ -121,18 +128,23 @@ final class ControlServer implements AutoCloseable {
     private void handle(final HttpExchange exchange) throws IOException {
         try (exchange) {
             try {
+                final String path = exchange.getRequestURI().getPath();
                 // Before the gate, as the node may catch up in between.
-                final boolean isEarly =
-                        NEED_CURRENT_KEYS.contains(exchange.getRequestURI().getPath())
-                                && !hasCurrentKeys();
-                final String refusal = gate.refusal(exchange, access);
-                if (refusal != null) {
-                    refuse(exchange, HttpURLConnection.HTTP_FORBIDDEN, refusal);
-                } else if (isEarly) {
-                    throw new IOException("it has not caught up with its cell yet");
+                final boolean isEarly = !OF_ITSELF.contains(path) && !hasCurrentKeys();
+                final ControlRequest request =
+                        new ControlRequest(exchange, gate.admit(exchange, access.known()));
+                if (isEarly) {
+                    throw new ControlException(
+                            ControlException.BUSY, "it has not caught up with its cell yet");
+                }
+                if (routes.containsKey(path)) {
+                    routes.get(path).serve(request);
                 } else {
+                    request.requireOperator();
                     serve(exchange);
                 }
+            } catch (final ControlException e) {
+                refuse(exchange, e.status(), e.getMessage());
             } catch (final FileSystemException e) {
                 refuse(
                         exchange,
@@ -254,26 +266,12 @@ final class ControlServer implements AutoCloseable {
 
     private static void answer(final HttpExchange exchange, final Fields fields)
             throws IOException {
-        send(exchange, HttpURLConnection.HTTP_OK, fields);
+        ControlRequest.send(exchange, HttpURLConnection.HTTP_OK, fields.toBytes());
     }
 
     private static void refuse(final HttpExchange exchange, final int status, final String reason)
             throws IOException {
-        send(exchange, status, new Fields().with("error", reason));
-    }
-
-    private static void send(final HttpExchange exchange, final int status, final Fields fields)
-            throws IOException {
-        if ("HEAD".equals(exchange.getRequestMethod())) {
-            exchange.sendResponseHeaders(status, -1);
-            return;
-        }
-        final byte[] bytes = fields.toBytes();
-        exchange.getResponseHeaders().set("Content-Type", "text/plain");
-        exchange.sendResponseHeaders(status, bytes.length);
-        try (OutputStream out = exchange.getResponseBody()) {
-            out.write(bytes);
-        }
+        ControlRequest.send(exchange, status, new Fields().with("error", reason).toBytes());
     }
 
     @Override

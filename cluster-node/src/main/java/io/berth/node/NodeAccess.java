@@ -7,8 +7,6 @@ import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyPages;
-import io.berth.wire.PublicKey;
-import io.berth.wire.Refusal;
 import io.berth.wire.SessionCredentials;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -70,38 +68,6 @@ public final class NodeAccess {
         return (kept == null ? view.list() : kept).isRequired();
     }
 
-    /** Whether {@link #refusalOfOperator} looks at a signature of this key; null: there is none. */
-    public boolean wantsSignature(final PublicKey key) {
-        return key != null && requiresKeys();
-    }
-
-    /**
-     * Judges somebody who wants to do what operators may.
-     *
-     * @param key null: none was shown.
-     * @param signature null: none was made.
-     * @return null where they may, else one line for them.
-     */
-    public String refusalOfOperator(
-            final String purpose,
-            final byte[] challenge,
-            final PublicKey key,
-            final byte[] signature) {
-        final AccessList list = known();
-        final Refusal refusal = list.refusal(key);
-        if (refusal != null) {
-            return refusal.advice(key);
-        }
-        if (list.isRequired()
-                && (signature == null || !key.hasSigned(purpose, challenge, signature))) {
-            return Refusal.BAD_SIGNATURE.advice(key);
-        }
-        final Grant grant = list.find(key);
-        return grant == null || grant.mayDoEverything()
-                ? null
-                : "this needs an operator's key: name its file with --key or BERTH_KEY";
-    }
-
     /** The pair of this node, made when it is first needed. */
     public synchronized Identity identity() {
         if (identity == null) {
@@ -124,7 +90,8 @@ public final class NodeAccess {
         return ofNewCell == null || view.isInitialised() ? view.list() : ofNewCell;
     }
 
-    private AccessList known() {
+    /** The keys in force or, until the log is applied, those of its last run. */
+    AccessList known() {
         final AccessList kept = lastKnown;
         return kept == null ? inForce() : kept;
     }

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
  * @param electionLimitNs how long an election may stand still before the node ends.
  * @param pausesNs for benchmarks: all processes of the cluster may stand still together for so
  *     long, and nobody takes a leader or a peer for dead meanwhile.
+ * @param codeBytes bound of the code of functions on its disk.
  * @param httpAddress where metrics are served, null: nowhere.
  * @param skips entries of the log to leave out (rule 32).
  * @param minSharedMemory free shared memory wanted at start; negative: computed from the other
@@ -47,6 +48,7 @@ public record NodeConfiguration(
         int egressTermLength,
         int archiveSegmentLength,
         long lowStorageBytes,
+        long codeBytes,
         long minSharedMemory,
         int outboxMessages,
         BackupSettings backup,
@@ -149,6 +151,7 @@ public record NodeConfiguration(
                                 DEFAULT_LOW_STORAGE,
                                 1 << 20,
                                 1L << 40),
+                        properties.size("berth.code.max.size", 4L << 30, 1 << 20, 1L << 40),
                         properties.size("berth.shm.min", -1, 0, 1L << 40),
                         properties.number("berth.outbox.messages", 4_096, 16, 1 << 20),
                         backup,

@@ -1,5 +1,6 @@
 package io.berth.node;
 
+import io.berth.control.Fields;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,13 +7,16 @@ import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingState;
 import io.aeron.cluster.RecordingLog;
+import io.berth.code.CodeStore;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -28,8 +31,9 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The newest snapshot of a node as a backup: a data directory with that snapshot and an empty log
- * that begins there. A snapshot never changes, so the node runs on while it is copied.
+ * The newest snapshot of a node as a backup: a data directory with that snapshot, the code of
+ * functions and an empty log that begins there. A snapshot never changes, so the node runs on while
+ * it is copied.
  */
 final class SnapshotBackup {
     static final String CATALOG = "archive/archive.catalog";
@@ -56,6 +60,13 @@ final class SnapshotBackup {
     /** Takes the files of a backup, one after the other, the manifest last. */
     interface Target {
         void put(String name, Content content) throws IOException;
+
+        /** Takes a file that never changes. */
+        default void putFixed(final String name, final Path file) throws IOException {
+            try (InputStream in = Files.newInputStream(file)) {
+                put(name, in::transferTo);
+            }
+        }
     }
 
     /** Of one file. */
@@ -115,10 +126,28 @@ final class SnapshotBackup {
         final byte[] terms = recordingLog();
         target.put(CATALOG, catalog::writeTo);
         target.put(RECORDING_LOG, out -> out.write(terms));
-        final long bytes = bytes() + catalog.size() + terms.length;
+        final long bytes = bytes() + catalog.size() + terms.length + writeCode(target);
         final BackupManifest manifest =
                 new BackupManifest(cell, node, EpochFiles.used(nodeDir), bytes, time().toString());
         target.put(BackupManifest.FILE, out -> out.write(manifest.toBytes()));
+    }
+
+    /** Returns its bytes. */
+    private long writeCode(final Target target) throws IOException {
+        long bytes = 0;
+        for (final Path file : CodeStore.filesOf(nodeDir)) {
+            try {
+                final long length = Files.size(file);
+                target.putFixed(nodeDir.relativize(file).toString(), file);
+                bytes += length;
+            } catch (final NoSuchFileException e) {
+                // What no function names may go meanwhile.
+                if (Files.exists(file)) {
+                    throw e;
+                }
+            }
+        }
+        return bytes;
     }
 
     private void copy(final String name, final long length, final OutputStream out)

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.control.ControlException;
+import io.berth.control.ControlGate;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
@@ -100,7 +102,7 @@ class ControlServerTest implements ControlServer.Restarts {
         final String challenge =
                 send("POST " + request, key).replaceAll("(?si).*berth-challenge: (\\w+).*", "$1");
         final byte[] signature =
-                signer.sign(ControlGate.PURPOSE, ControlGate.signed(challenge, request));
+                signer.sign(ControlGate.PURPOSE, ControlGate.signed(challenge, request, null));
         return new String[] {
             key,
             "Berth-Challenge: " + challenge,
@@ -111,6 +113,10 @@ class ControlServerTest implements ControlServer.Restarts {
     @Test
     void shouldRefuseEverythingToAllButOperators() throws IOException {
         requireKeys();
+        final NodeAccess current = new NodeAccess(configuration, said::add);
+        current.view().list(current.known());
+        current.keep(current.known());
+        server.admitBy(current);
         final long run = as(OPERATOR).report().run();
 
         for (final Identity other : Arrays.asList(null, Identity.generate(), WORKER, WITHDRAWN)) {
@@ -124,7 +130,7 @@ class ControlServerTest implements ControlServer.Restarts {
                             () -> client.purge(0),
                             () -> client.backup(dir.resolve("to")),
                             () -> client.restart(run))) {
-                assertThrows(ControlClient.Refused.class, request);
+                assertEquals(403, assertThrows(ControlException.class, request).status());
             }
         }
         assertEquals(List.of(), said);

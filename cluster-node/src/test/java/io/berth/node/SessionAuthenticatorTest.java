@@ -1,8 +1,6 @@
 package io.berth.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.security.SessionProxy;
@@ -121,10 +119,9 @@ class SessionAuthenticatorTest {
     void shouldKnowItsOperatorsAfterARestartWithoutALeader() throws IOException {
         access.keep(CLOSED.add(Grant.of("eve", EVE.publicKey(), KeyRole.WORKER)));
         final NodeAccess again = new NodeAccess(configuration, line -> {});
-        assertNull(again.refusalOfOperator("p", NONE, ANN.publicKey(), ANN.sign("p", NONE)));
-        assertNotNull(again.refusalOfOperator("p", NONE, ANN.publicKey(), EVE.sign("p", NONE)));
-        assertNotNull(again.refusalOfOperator("p", NONE, EVE.publicKey(), EVE.sign("p", NONE)));
-        assertNotNull(again.refusalOfOperator("p", NONE, null, null));
+        assertTrue(again.requiresKeys());
+        assertEquals(KeyRole.OPERATOR, again.known().find(ANN.publicKey()).role());
+        assertEquals(KeyRole.WORKER, again.known().find(EVE.publicKey()).role());
         Files.write(configuration.nodeDir().resolve(NodeAccess.KNOWN_FILE), NONE);
         assertTrue(
                 new NodeAccess(configuration, line -> {}).requiresKeys(), "damage opens nothing");

@@ -6,12 +6,16 @@ import java.net.InetSocketAddress;
 
 /** Makes the HTTP servers of a process. The JDK reads their bounds once, for all of them. */
 public final class HttpServers {
+    /** Of one server. */
+    public static final int MOST_CONNECTIONS = 256;
+
     static {
         // Without these a peer that says nothing would hold its thread for ever.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "600");
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
-        System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "64");
+        System.getProperties()
+                .putIfAbsent("jdk.httpserver.maxConnections", Integer.toString(MOST_CONNECTIONS));
     }
 
     private HttpServers() {}

@@ -40,7 +40,30 @@ public final class ClusterBackup {
 
     /** Takes a backup into a directory that is empty or not there. @return the report. */
     public Map<String, Object> take(final Path to) {
-        return take(to, this::write, lines);
+        return take(to, target -> withAllCode(write(target), target), lines);
+    }
+
+    /** One node may lack code that a majority has. A node that is asked over TCP sees to that. */
+    private BackupManifest withAllCode(final BackupManifest ofOne, final Path target)
+            throws IOException {
+        long added = 0;
+        if (cluster instanceof LocalCluster local) {
+            for (final LocalProcess node : local.nodes()) {
+                added += NodeFiles.addCode(NodeFiles.data(node), target);
+            }
+        }
+        if (added == 0) {
+            return ofOne;
+        }
+        final BackupManifest whole =
+                new BackupManifest(
+                        ofOne.cluster(),
+                        ofOne.node(),
+                        ofOne.cellEpoch(),
+                        ofOne.bytes() + added,
+                        ofOne.takenAt());
+        whole.write(target);
+        return whole;
     }
 
     private BackupManifest write(final Path target) throws IOException {

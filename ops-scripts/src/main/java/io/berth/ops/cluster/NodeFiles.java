@@ -1,5 +1,7 @@
 package io.berth.ops.cluster;
 
+import io.berth.code.CodeKey;
+import io.berth.code.CodeStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,11 +16,13 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * The files of a stopped node that make up its state: the log of its consensus module and the
- * archive, without marks and links that say that somebody works in them.
+ * The files of a stopped node that make up its state: the log of its consensus module, the archive
+ * and the code of functions, without marks and links that say that somebody works in them.
  */
 final class NodeFiles {
     private static final List<String> PARTS = List.of("cluster", "archive");
+    private static final List<String> WITH_CODE =
+            List.of("cluster", "archive", CodeStore.DIRECTORY);
     private static final String REPLACED = "replaced";
     private static final String COPY_MARK = "restored-mark.dat";
 
@@ -34,18 +38,38 @@ final class NodeFiles {
                 && Files.isRegularFile(directory.resolve("cluster").resolve("recording.log"));
     }
 
-    /** Copies both into a directory that has neither. @return bytes copied. */
+    /** Copies all into a directory that has no state. @return bytes copied. */
     static long copy(final Path from, final Path to) throws IOException {
         long bytes = 0;
         for (final String part : PARTS) {
             bytes += copyFlat(from.resolve(part), to.resolve(part));
         }
+        return bytes + addCode(from, to);
+    }
+
+    /**
+     * Copies the code that a directory lacks.
+     *
+     * @return bytes copied.
+     */
+    static long addCode(final Path from, final Path to) throws IOException {
+        long bytes = 0;
+        for (final Path file : CodeStore.filesOf(from)) {
+            final Path copy =
+                    makeForOwner(to.resolve(CodeStore.DIRECTORY)).resolve(file.getFileName());
+            if (!Files.exists(copy)) {
+                bytes += Files.size(Files.copy(file, copy));
+            }
+        }
         return bytes;
     }
 
-    /** Of both together. */
+    /** Of all together. */
     static long bytes(final Path directory) throws IOException {
-        long bytes = 0;
+        long bytes =
+                CodeStore.filesOf(directory).stream()
+                        .mapToLong(file -> file.toFile().length())
+                        .sum();
         for (final String part : PARTS) {
             try (Stream<Path> files = Files.list(directory.resolve(part))) {
                 bytes +=
@@ -61,7 +85,7 @@ final class NodeFiles {
     static boolean isReplaced(final Path data, final Path directory) {
         return directory.equals(data)
                 || directory.startsWith(data.resolve(REPLACED))
-                || PARTS.stream().anyMatch(part -> directory.startsWith(data.resolve(part)));
+                || WITH_CODE.stream().anyMatch(part -> directory.startsWith(data.resolve(part)));
     }
 
     /**
@@ -70,7 +94,7 @@ final class NodeFiles {
     static void giveToOwner(final Path data) throws IOException {
         final PosixFileAttributes wanted = Files.readAttributes(data, PosixFileAttributes.class);
         for (final Path directory :
-                Stream.concat(Stream.of(data), PARTS.stream().map(data::resolve)).toList()) {
+                Stream.concat(Stream.of(data), WITH_CODE.stream().map(data::resolve)).toList()) {
             if (!directory.equals(data)
                     && !Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
                 continue;
@@ -91,10 +115,10 @@ final class NodeFiles {
 
     /** Settings, keys or lost+found may lie beside what a node writes. */
     private static boolean isOwnKind(final Path file) {
-        return file.getFileName()
-                .toString()
-                .matches(
-                        "cluster|archive|replaced|restored-epoch|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
+        final String name = file.getFileName().toString();
+        return CodeKey.isFileName(name)
+                || name.matches(
+                        "cluster|archive|code|replaced|restored-epoch|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
     }
 
     /**
@@ -106,12 +130,13 @@ final class NodeFiles {
         final Path cluster = data.resolve("cluster");
         if (isUnusedCopy(cluster)) {
             IoUtil.delete(data.resolve("archive").toFile(), false);
+            IoUtil.delete(data.resolve(CodeStore.DIRECTORY).toFile(), false);
             IoUtil.delete(cluster.toFile(), false);
         } else if (Files.isDirectory(cluster)) {
             IoUtil.delete(aside.toFile(), true);
         }
         Files.createDirectories(aside);
-        for (final String part : PARTS) {
+        for (final String part : WITH_CODE) {
             if (Files.isDirectory(data.resolve(part))) {
                 IoUtil.delete(aside.resolve(part).toFile(), true);
                 Files.move(data.resolve(part), aside.resolve(part));

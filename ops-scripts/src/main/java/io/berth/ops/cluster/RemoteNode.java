@@ -1,5 +1,6 @@
 package io.berth.ops.cluster;
 
+import io.berth.control.ControlException;
 import io.berth.node.ControlClient;
 import io.berth.node.NodeReport;
 import io.berth.node.RestartMode;
@@ -46,7 +47,7 @@ final class RemoteNode {
     }
 
     boolean refuses() {
-        return failure instanceof ControlClient.Refused;
+        return ControlException.is(failure, ControlException.REFUSED);
     }
 
     /** Of the last look that had no answer. */

@@ -59,6 +59,8 @@ class LayersTest {
         "wire,            history placement cluster node client worker simulation explore bench ops proof",
         "config,          history wire contract placement cluster node client worker simulation explore bench ops proof",
         "metrics,         transport history placement cluster node client worker simulation explore bench ops proof",
+        "control,         code transport history placement cluster node client worker simulation explore bench ops proof",
+        "code,            transport history placement cluster node worker simulation explore bench ops proof",
         "contract,        history placement cluster node client worker simulation explore bench ops proof",
         "placement,       transport history cluster node client worker simulation explore bench ops proof",
         "cluster,         history node client worker simulation explore bench ops proof",

@@ -1,4 +1,4 @@
-package io.berth.node;
+package io.berth.control;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,12 +11,12 @@ import java.util.Properties;
 import java.util.TreeMap;
 
 /** Named values in the format of {@link Properties}: answers of the control service, manifests. */
-final class Fields {
+public final class Fields {
     private static final int MOST_BYTES = 256 << 10;
 
     private final Properties values = new Properties();
 
-    static Fields read(final InputStream in) throws IOException {
+    public static Fields read(final InputStream in) throws IOException {
         final byte[] bytes = in.readNBytes(MOST_BYTES + 1);
         if (bytes.length > MOST_BYTES) {
             throw new IOException("it says more than " + MOST_BYTES + " bytes");
@@ -30,28 +30,28 @@ final class Fields {
         return fields;
     }
 
-    Fields with(final String name, final Object value) {
+    public Fields with(final String name, final Object value) {
         values.setProperty(name, value.toString());
         return this;
     }
 
     /** Adds each value under its key behind a prefix. */
-    Fields withAll(final String prefix, final Map<?, Long> numbers) {
+    public Fields withAll(final String prefix, final Map<?, Long> numbers) {
         numbers.forEach((key, value) -> with(prefix + key, value));
         return this;
     }
 
     /** Empty where there is none. Without control characters: it may be printed. */
-    String text(final String name) {
+    public String text(final String name) {
         return values.getProperty(name, "").replaceAll("\\p{Cc}", " ");
     }
 
-    long number(final String name) throws IOException {
+    public long number(final String name) throws IOException {
         return parse(values.getProperty(name, ""));
     }
 
     /** What {@link #withAll} has added. */
-    Map<String, Long> numbers(final String prefix) throws IOException {
+    public Map<String, Long> numbers(final String prefix) throws IOException {
         final Map<String, Long> numbers = new TreeMap<>();
         for (final String name : values.stringPropertyNames()) {
             if (name.startsWith(prefix)) {
@@ -61,7 +61,7 @@ final class Fields {
         return numbers;
     }
 
-    static long parse(final String number) throws IOException {
+    public static long parse(final String number) throws IOException {
         try {
             return Long.parseLong(number);
         } catch (final NumberFormatException e) {
@@ -69,7 +69,7 @@ final class Fields {
         }
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             values.store(bytes, null);

@@ -1,0 +1,206 @@
+package io.berth.code;
+
+import io.berth.control.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/** A zip or jar that is within the limits and safe to unpack. Its file must stay as it is. */
+public final class Archive {
+    /** Of the zip. */
+    public static final long MOST_BYTES = 50L << 20;
+
+    /** Of its files together. */
+    public static final long MOST_UNPACKED_BYTES = 250L << 20;
+
+    /** Files, links and directories. */
+    public static final int MOST_ENTRIES = 100_000;
+
+    /** What {@link FunctionRuntime#PROVIDED} runs. */
+    public static final String BOOTSTRAP = "bootstrap";
+
+    private static final Set<PosixFilePermission> EXECUTABLE =
+            PosixFilePermissions.fromString("rwxr-xr-x");
+    private static final Set<PosixFilePermission> PLAIN =
+            PosixFilePermissions.fromString("rw-r--r--");
+    private static final int ANY_EXECUTES = 0b001_001_001;
+
+    private final Path file;
+    private final String digest;
+    private final long bytes;
+    private final List<String> names;
+
+    /** Hears how much of a disk is needed before anything is written, and may refuse. */
+    public interface Room {
+        void reserve(long diskBytes) throws IOException;
+    }
+
+    private Archive(final Path file, final ZipLayout layout) throws IOException {
+        this.file = file;
+        digest = Sha256.of(file);
+        bytes = Files.size(file);
+        names =
+                Stream.concat(layout.files.keySet().stream(), layout.links.keySet().stream())
+                        .sorted()
+                        .toList();
+    }
+
+    /**
+     * Reads all of a zip, so that what workers would refuse is refused now.
+     *
+     * @throws BadCode where it can't be the code of a function.
+     */
+    public static Archive of(final Path file) throws IOException {
+        try (ZipFile zip = open(file)) {
+            final ZipLayout layout = new ZipLayout(zip);
+            for (final ZipArchiveEntry entry : layout.files.values()) {
+                copy(zip, entry, OutputStream.nullOutputStream());
+            }
+            return new Archive(file, layout);
+        } catch (final FileSystemException e) {
+            throw e;
+        } catch (final IOException e) {
+            throw new BadCode("the code is no whole zip or jar (" + e.getMessage() + ")");
+        }
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    /** SHA-256 of the zip. */
+    public String digest() {
+        return digest;
+    }
+
+    /** Length of the zip. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Paths of its files and links, sorted. */
+    public List<String> names() {
+        return names;
+    }
+
+    /** Shows the first 256 KiB of each file whose path is wanted. */
+    public void read(final Predicate<String> isWanted, final BiConsumer<String, byte[]> reader)
+            throws IOException {
+        try (ZipFile zip = open(file)) {
+            for (final Map.Entry<String, ZipArchiveEntry> entry :
+                    new ZipLayout(zip).files.entrySet()) {
+                if (isWanted.test(entry.getKey())) {
+                    try (InputStream in = zip.getInputStream(entry.getValue())) {
+                        reader.accept(entry.getKey(), in.readNBytes(256 << 10));
+                    }
+                }
+            }
+        }
+    }
+
+    /**
+     * Unpacks a zip into a new directory, which every user may read. Of its modes only "executable"
+     * is kept. After a failure the caller deletes the directory.
+     *
+     * @throws BadCode where it can't be the code of a function.
+     */
+    public static void unpack(final Path file, final Path directory, final Room room)
+            throws IOException {
+        try (ZipFile zip = open(file)) {
+            final ZipLayout layout = new ZipLayout(zip);
+            room.reserve(layout.diskBytes());
+            Files.setPosixFilePermissions(Files.createDirectory(directory), EXECUTABLE);
+            for (final String name : layout.directories) {
+                Files.setPosixFilePermissions(
+                        Files.createDirectory(directory.resolve(Utf8Paths.of(name))), EXECUTABLE);
+            }
+            for (final Map.Entry<String, ZipArchiveEntry> entry : layout.files.entrySet()) {
+                final Path target = directory.resolve(Utf8Paths.of(entry.getKey()));
+                try (OutputStream out =
+                        Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
+                    copy(zip, entry.getValue(), out);
+                }
+                Files.setPosixFilePermissions(
+                        target,
+                        isExecutable(entry.getKey(), entry.getValue().getUnixMode())
+                                ? EXECUTABLE
+                                : PLAIN);
+            }
+            for (final Map.Entry<String, String> link : layout.links.entrySet()) {
+                Files.createSymbolicLink(
+                        directory.resolve(Utf8Paths.of(link.getKey())),
+                        Utf8Paths.of(link.getValue()));
+            }
+        }
+    }
+
+    /** Zips of Windows have no modes. */
+    private static boolean isExecutable(final String name, final int mode) {
+        return mode == 0 || (mode & ANY_EXECUTES) != 0 || name.equals(BOOTSTRAP);
+    }
+
+    private static ZipFile open(final Path file) throws IOException {
+        checkZipped(Files.size(file));
+        // The JDK counts entries without an object for each; a million would fill the heap.
+        try (java.util.zip.ZipFile counted =
+                new java.util.zip.ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
+            checkEntries(counted.size());
+        }
+        return ZipFile.builder().setPath(file).setIgnoreLocalFileHeader(true).get();
+    }
+
+    /** Writes no more than the entry has announced. */
+    private static void copy(final ZipFile zip, final ZipArchiveEntry entry, final OutputStream out)
+            throws IOException {
+        try (CheckedInputStream in =
+                new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
+            final byte[] buffer = new byte[8 << 10];
+            long left = entry.getSize();
+            int count = in.read(buffer);
+            while (count >= 0 && count <= left) {
+                out.write(buffer, 0, count);
+                left -= count;
+                count = in.read(buffer);
+            }
+            if (count >= 0 || left != 0 || in.getChecksum().getValue() != entry.getCrc()) {
+                throw new BadCode(
+                        "'" + entry.getName() + "' in the zip is damaged: make the zip anew");
+            }
+        }
+    }
+
+    static void checkZipped(final long bytes) {
+        if (bytes > MOST_BYTES) {
+            throw new BadCode.TooLarge((MOST_BYTES >> 20) + " MB when zipped");
+        }
+    }
+
+    static void checkUnpacked(final long bytes) {
+        if (bytes < 0 || bytes > MOST_UNPACKED_BYTES) {
+            throw new BadCode.TooLarge((MOST_UNPACKED_BYTES >> 20) + " MB when unpacked");
+        }
+    }
+
+    static void checkEntries(final int entries) {
+        if (entries > MOST_ENTRIES) {
+            throw new BadCode.TooLarge(MOST_ENTRIES + " files and directories");
+        }
+    }
+}

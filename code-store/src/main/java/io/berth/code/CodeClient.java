@@ -1,0 +1,226 @@
+package io.berth.code;
+
+import io.berth.control.ControlChannel;
+import io.berth.control.ControlException;
+import io.berth.control.Sha256;
+import io.berth.wire.Identity;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Puts code on the disks of a majority of nodes, and gets it from any. Its methods block, bounded,
+ * and fail with one line: a {@link ControlException} where nodes have said no. Any thread.
+ */
+public final class CodeClient implements CodeSource {
+    /** Asks for the addresses of all nodes. */
+    public static final String NODES = "/code/nodes";
+
+    /** Announces a file; the answer has the number of its upload, 0 where the node has the file. */
+    public static final String OFFER = "/code/offer";
+
+    /** A piece of an upload; the last is answered when the file is on the disk. */
+    public static final String PIECE = "/code/piece";
+
+    /** Asks for a file. */
+    public static final String GET = "/code/get";
+
+    private static final int SILENCE_MS = 3_000;
+    private static final int ATTEMPTS = 5;
+    private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Supplier<Identity> key;
+
+    /** Those that were given or learned; who has failed last is last. */
+    private final Map<String, ControlChannel> nodes = new LinkedHashMap<>();
+
+    /** Something that is asked of a node. */
+    interface Question<T> {
+        T ask(ControlChannel node) throws IOException;
+    }
+
+    /**
+     * Connects to nothing yet.
+     *
+     * @param ingress of some or all nodes.
+     * @param key of an owner, a worker or an operator; gives null where there is none.
+     */
+    public CodeClient(final String ingress, final Supplier<Identity> key) {
+        this.key = key;
+        learn(ingress);
+    }
+
+    /** Stores a document, and returns its digest. Nodes keep it while their state names it. */
+    public String put(final String tenant, final byte[] document) throws IOException {
+        if (document.length > Manifest.MOST_BYTES) {
+            throw new BadCode(
+                    "the settings of a function have at most " + Manifest.MOST_BYTES + " bytes");
+        }
+        final CodeKey code = new CodeKey(tenant, Sha256.of(document));
+        new MajorityUpload(
+                        code,
+                        document.length,
+                        () -> new ByteArrayInputStream(document),
+                        this::learn)
+                .run(known());
+        return code.digest();
+    }
+
+    /** Stores an archive. Nodes keep it while they keep a manifest that names it. */
+    public void put(final String tenant, final Archive archive) throws IOException {
+        new MajorityUpload(
+                        new CodeKey(tenant, archive.digest()),
+                        archive.bytes(),
+                        () -> Files.newInputStream(archive.file()),
+                        this::learn)
+                .run(known());
+    }
+
+    @Override
+    public byte[] get(final String tenant, final String digest) throws IOException {
+        final CodeKey code = new CodeKey(tenant, digest);
+        return fromAny(
+                code,
+                node -> {
+                    final ByteArrayOutputStream out = new ByteArrayOutputStream();
+                    copy(node, code, out, Manifest.MOST_BYTES);
+                    return out.toByteArray();
+                });
+    }
+
+    @Override
+    public void download(final String tenant, final String digest, final Path file)
+            throws IOException {
+        final CodeKey code = new CodeKey(tenant, digest);
+        fromAny(
+                code,
+                node -> {
+                    try (OutputStream out = Files.newOutputStream(file)) {
+                        copy(node, code, out, Archive.MOST_BYTES);
+                    }
+                    return file;
+                });
+    }
+
+    private static void copy(
+            final ControlChannel node,
+            final CodeKey code,
+            final OutputStream out,
+            final long mostBytes)
+            throws IOException {
+        try (InputStream in =
+                node.open(
+                        ControlChannel.request(
+                                GET, "tenant", code.tenant(), "digest", code.digest()),
+                        null,
+                        SILENCE_MS)) {
+            if (!Sha256.copy(in, out, mostBytes).equals(code.digest())) {
+                throw new IOException("its copy is damaged");
+            }
+        }
+    }
+
+    private <T> T fromAny(final CodeKey code, final Question<T> question) throws IOException {
+        final Map<String, IOException> failures = new TreeMap<>();
+        for (int attempt = 0; ; attempt++) {
+            for (ControlChannel node = next(failures.keySet());
+                    node != null;
+                    node = next(failures.keySet())) {
+                try {
+                    return question.ask(node);
+                } catch (final IOException e) {
+                    failures.put(node.address(), e);
+                    onFailure(node, e);
+                }
+            }
+            if (failures.values().stream().noneMatch(CodeClient::mayPass) || !pause(attempt)) {
+                throw failure("no node gives " + code, failures);
+            }
+            failures.values().removeIf(CodeClient::mayPass);
+        }
+    }
+
+    /** A node that lacks a file knows who else may have it. */
+    private void onFailure(final ControlChannel node, final IOException failure) {
+        synchronized (this) {
+            nodes.put(node.address(), nodes.remove(node.address()));
+        }
+        if (ControlException.is(failure, ControlException.NOT_FOUND)) {
+            try {
+                learn(node.ask(NODES, null, SILENCE_MS).text("ingress"));
+            } catch (final IOException ignored) {
+                // Its first failure is the one to tell.
+            }
+        }
+    }
+
+    private ControlChannel next(final Set<String> asked) {
+        return known().stream()
+                .filter(node -> !asked.contains(node.address()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private synchronized List<ControlChannel> known() {
+        return List.copyOf(nodes.values());
+    }
+
+    /** Returns the nodes of this list. By chance in order, so that workers ask different ones. */
+    private synchronized List<ControlChannel> learn(final String ingress) {
+        final List<ControlChannel> named = new ArrayList<>(ControlChannel.to(ingress, key));
+        Collections.shuffle(named);
+        named.replaceAll(node -> nodes.computeIfAbsent(node.address(), address -> node));
+        return named;
+    }
+
+    /** A node that is starting says so; one with too many connections closes the next. */
+    static boolean mayPass(final IOException failure) {
+        return ControlException.is(failure, ControlException.BUSY)
+                || failure.getClass() == SocketException.class;
+    }
+
+    /** Waits before another attempt; false: there is none. */
+    static boolean pause(final int attempt) {
+        if (attempt == ATTEMPTS) {
+            return false;
+        }
+        LockSupport.parkNanos(FIRST_PAUSE_NS << attempt);
+        return true;
+    }
+
+    /** One line of what each node said, with their status where those that answered agree. */
+    static IOException failure(final String what, final Map<String, IOException> byNode) {
+        final Map<String, String> nodesByReason = new LinkedHashMap<>();
+        final Set<Integer> statuses = new HashSet<>();
+        byNode.forEach(
+                (node, failure) -> {
+                    nodesByReason.merge(
+                            String.valueOf(failure.getMessage()), node, (a, b) -> a + ", " + b);
+                    if (failure instanceof ControlException answer) {
+                        statuses.add(answer.status());
+                    }
+                });
+        final StringJoiner line = new StringJoiner("; ", what + ": ", "");
+        nodesByReason.forEach((reason, nodes) -> line.add(reason + " (TCP " + nodes + ")"));
+        return statuses.size() == 1
+                ? new ControlException(statuses.iterator().next(), line.toString())
+                : new IOException(line.toString());
+    }
+}

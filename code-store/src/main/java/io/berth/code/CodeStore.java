@@ -1,0 +1,403 @@
+package io.berth.code;
+
+import io.berth.control.ControlException;
+import io.berth.control.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The code on one node's disk, within a bound. A file gets its name when it is whole, checked and
+ * on the disk, and never changes. Nothing is made before the first one comes. Any thread.
+ */
+public final class CodeStore {
+    /** In the directory of a node, and in a backup. */
+    public static final String DIRECTORY = "code";
+
+    /** Unused code stays for so long. */
+    public static final long GRACE_NS = TimeUnit.HOURS.toNanos(1);
+
+    /** And so long where its room is needed: time for a deployment to name what it has put. */
+    public static final long SHORT_GRACE_NS = TimeUnit.MINUTES.toNanos(2);
+
+    private static final long UPLOAD_SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long SCRUB_NS = TimeUnit.DAYS.toNanos(1);
+    private static final int MOST_UPLOADS = 256;
+
+    /** What a file counts at least, which also bounds their number, and so the heap. */
+    private static final long LEAST_BYTES = 32 << 10;
+
+    private static final String PARTIAL = ".partial-";
+
+    private final Path directory;
+    private final long mostBytes;
+    private final LongSupplier spareBytes;
+    private final LongSupplier clockNs;
+    private final Consumer<String> log;
+
+    // Guarded by this.
+    private final Map<Long, Upload> uploads = new HashMap<>();
+    private Map<String, Stored> files;
+
+    /** When it last heard what is in use. Nothing ages while it hears nothing. */
+    private long markedNs;
+
+    private final class Stored {
+        private final Path path;
+        private final long length;
+        private long usedNs = clockNs.getAsLong();
+        private long checkedNs = usedNs;
+        private boolean isOfSnapshot;
+
+        /** The archive that it names, if any; null: not read yet. */
+        private volatile List<CodeKey> names;
+
+        Stored(final Path path) throws IOException {
+            this.path = path;
+            length = Files.size(path);
+        }
+    }
+
+    private record Upload(CodeKey key, long length, long heardNs) {}
+
+    /**
+     * @param spareBytes how much more of the disk it may take now.
+     * @param log takes one line for what an operator should know.
+     */
+    public CodeStore(
+            final Path directory,
+            final long mostBytes,
+            final LongSupplier spareBytes,
+            final LongSupplier clockNs,
+            final Consumer<String> log) {
+        this.directory = directory;
+        this.mostBytes = mostBytes;
+        this.spareBytes = spareBytes;
+        this.clockNs = clockNs;
+        this.log = log;
+        markedNs = clockNs.getAsLong();
+    }
+
+    /** The whole files of the store in the directory of a node or of a backup. */
+    public static List<Path> filesOf(final Path nodeDir) throws IOException {
+        return FileTrees.list(nodeDir.resolve(DIRECTORY)).stream()
+                .filter(file -> CodeKey.isFileName(file.getFileName().toString()))
+                .toList();
+    }
+
+    /**
+     * Sets room aside for a file.
+     *
+     * @return the number of its upload; 0: it is here, and counts as new.
+     */
+    public long offer(final CodeKey key, final long length) throws IOException {
+        if (length < 0) {
+            throw new IOException("a length starts at 0");
+        }
+        Archive.checkZipped(length);
+        final Stored stored = use(key);
+        return stored != null && check(stored) ? 0 : begin(key, length);
+    }
+
+    /**
+     * Takes a piece, also twice.
+     *
+     * @return whether the file is whole and on the disk.
+     */
+    public boolean write(final CodeKey key, final long id, final long offset, final byte[] piece)
+            throws IOException {
+        try {
+            if (use(key) != null) {
+                end(key, id);
+                return true;
+            }
+            final long length = resume(key, id);
+            if (offset < 0 || offset > length - piece.length) {
+                throw new IOException("the piece lies outside its file");
+            }
+            try (FileChannel file = FileChannel.open(partial(id), StandardOpenOption.WRITE)) {
+                Channels.newOutputStream(file.position(offset)).write(piece);
+            }
+            if (offset + piece.length < length) {
+                return false;
+            }
+            // Out of the reach of further pieces while it is checked.
+            commit(key, Files.move(partial(id), partial(-id)));
+            end(key, id);
+            return true;
+        } catch (final IOException e) {
+            end(key, id);
+            throw e;
+        }
+    }
+
+    /** Gets a file that this node lacks from the others. */
+    public void fetch(final CodeKey key, final CodeSource others) throws IOException {
+        final long id = begin(key, 0);
+        final Path file = partial(-id);
+        try {
+            others.download(key.tenant(), key.digest(), file);
+            end(key, id);
+            makeRoom(Files.size(file));
+            commit(key, file);
+        } finally {
+            end(key, id);
+            Files.deleteIfExists(file);
+        }
+    }
+
+    /** Whether the file is here. */
+    public synchronized boolean has(final CodeKey key) throws IOException {
+        final String name = key.fileName();
+        if (files().containsKey(name) && !Files.exists(directory.resolve(name))) {
+            files.remove(name);
+        }
+        return files.containsKey(name);
+    }
+
+    /** Writes a file out. One that turns out damaged is deleted; the reader sees that by itself. */
+    public void read(final CodeKey key, final OutputStream out) throws IOException {
+        final Path file = directory.resolve(key.fileName());
+        try (InputStream in = Files.newInputStream(file)) {
+            if (!Sha256.copy(in, out, Long.MAX_VALUE).equals(key.digest())) {
+                discard(file);
+            }
+        }
+    }
+
+    /**
+     * Hears all that the state names, and deletes what has been unused for long enough.
+     *
+     * @return what is in use and not here.
+     */
+    public Set<CodeKey> mark(final Collection<CodeKey> roots) throws IOException {
+        final long startNs = clockNs.getAsLong();
+        final Set<CodeKey> missing = new LinkedHashSet<>();
+        for (final CodeKey root : roots) {
+            final List<CodeKey> named = namedBy(root);
+            if (named == null) {
+                missing.add(root);
+                continue;
+            }
+            for (final CodeKey archive : named) {
+                if (use(archive) == null) {
+                    missing.add(archive);
+                }
+            }
+        }
+        sweep(startNs);
+        return missing;
+    }
+
+    /** A snapshot was taken: what it may name stays for its backup, until the next one. */
+    public synchronized void onSnapshot() throws IOException {
+        for (final Stored stored : files().values()) {
+            stored.isOfSnapshot = markedNs - stored.usedNs < SHORT_GRACE_NS;
+        }
+    }
+
+    /** Checks the file that has waited longest for it, if that is a day. */
+    public void scrub() throws IOException {
+        final Optional<Stored> due;
+        synchronized (this) {
+            final long nowNs = clockNs.getAsLong();
+            due =
+                    files().values().stream()
+                            .filter(stored -> nowNs - stored.checkedNs >= SCRUB_NS)
+                            .max(Comparator.comparingLong(stored -> nowNs - stored.checkedNs));
+            due.ifPresent(stored -> stored.checkedNs = nowNs);
+        }
+        if (due.isPresent()) {
+            check(due.get());
+        }
+    }
+
+    /** Null where the root is not here. */
+    private List<CodeKey> namedBy(final CodeKey root) throws IOException {
+        final Stored stored = use(root);
+        if (stored != null && stored.names == null && check(stored)) {
+            stored.names =
+                    stored.length > Manifest.MOST_BYTES
+                            ? List.of()
+                            : Manifest.archiveIn(Files.readAllBytes(stored.path)).stream()
+                                    .map(archive -> new CodeKey(root.tenant(), archive))
+                                    .toList();
+        }
+        return stored == null ? null : stored.names;
+    }
+
+    private synchronized Stored use(final CodeKey key) throws IOException {
+        if (!has(key)) {
+            return null;
+        }
+        final Stored stored = files.get(key.fileName());
+        stored.usedNs = clockNs.getAsLong();
+        return stored;
+    }
+
+    private boolean check(final Stored stored) throws IOException {
+        final boolean isIntact = Files.exists(stored.path) && CodeKey.isIntact(stored.path);
+        if (!isIntact) {
+            discard(stored.path);
+        }
+        return isIntact;
+    }
+
+    private void discard(final Path file) throws IOException {
+        log.accept("warning: " + file + " is damaged and is deleted; other nodes are asked for it");
+        delete(file);
+    }
+
+    private synchronized void delete(final Path file) throws IOException {
+        Files.deleteIfExists(file);
+        files().remove(file.getFileName().toString());
+    }
+
+    private synchronized void sweep(final long nowNs) throws IOException {
+        markedNs = nowNs;
+        for (final Stored stored : unusedFor(GRACE_NS)) {
+            if (!stored.isOfSnapshot) {
+                delete(stored.path);
+            }
+        }
+        for (final Map.Entry<Long, Upload> upload : Map.copyOf(uploads).entrySet()) {
+            if (nowNs - upload.getValue().heardNs() > UPLOAD_SILENCE_NS) {
+                end(upload.getValue().key(), upload.getKey());
+            }
+        }
+    }
+
+    /** The longest unused first. */
+    private List<Stored> unusedFor(final long ns) throws IOException {
+        return files().values().stream()
+                .filter(stored -> markedNs - stored.usedNs >= ns)
+                .sorted(Comparator.comparingLong(stored -> stored.usedNs - markedNs))
+                .toList();
+    }
+
+    private synchronized void makeRoom(final long length) throws IOException {
+        final long coming =
+                counted(length)
+                        + uploads.values().stream()
+                                .mapToLong(upload -> counted(upload.length()))
+                                .sum();
+        long held = files().values().stream().mapToLong(stored -> counted(stored.length)).sum();
+        final Iterator<Stored> unused = unusedFor(SHORT_GRACE_NS).iterator();
+        while (held + coming > mostBytes || coming > spareBytes.getAsLong()) {
+            if (!unused.hasNext()) {
+                throw new ControlException(
+                        ControlException.FULL,
+                        held + coming > mostBytes
+                                ? "its store of %d MiB is full: delete functions or versions and wait 2 minutes, or raise berth.code.max.size"
+                                        .formatted(mostBytes >> 20)
+                                : "its disk has no room for code beside the log: free some");
+            }
+            final Stored stored = unused.next();
+            delete(stored.path);
+            held -= counted(stored.length);
+        }
+    }
+
+    private static long counted(final long length) {
+        return Math.max(LEAST_BYTES, length);
+    }
+
+    private synchronized long begin(final CodeKey key, final long length) throws IOException {
+        if (uploads.size() == MOST_UPLOADS) {
+            throw new ControlException(
+                    ControlException.BUSY, "it takes " + MOST_UPLOADS + " uploads at a time");
+        }
+        makeRoom(length);
+        if (!Files.isDirectory(directory)) {
+            // Environments hold secrets.
+            Files.createDirectory(
+                    directory,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+            FileTrees.sync(directory.getParent());
+        }
+        final long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        Files.createFile(partial(id));
+        uploads.put(id, new Upload(key, length, clockNs.getAsLong()));
+        return id;
+    }
+
+    /** Returns the length of its file. */
+    private synchronized long resume(final CodeKey key, final long id) throws IOException {
+        if (!isOpen(key, id)) {
+            throw new IOException(
+                    "it was restarted, or the upload stood still for a minute: try again");
+        }
+        final long length = uploads.get(id).length();
+        uploads.put(id, new Upload(key, length, clockNs.getAsLong()));
+        return length;
+    }
+
+    private boolean isOpen(final CodeKey key, final long id) {
+        return uploads.containsKey(id) && uploads.get(id).key().equals(key);
+    }
+
+    private synchronized void end(final CodeKey key, final long id) throws IOException {
+        if (isOpen(key, id)) {
+            uploads.remove(id);
+            Files.deleteIfExists(partial(id));
+        }
+    }
+
+    private void commit(final CodeKey key, final Path partial) throws IOException {
+        try {
+            if (!Sha256.of(partial).equals(key.digest())) {
+                throw new IOException("what has arrived has another digest: did the file change?");
+            }
+            FileTrees.sync(partial);
+            synchronized (this) {
+                final Path file = directory.resolve(key.fileName());
+                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                FileTrees.sync(directory);
+                files().put(key.fileName(), new Stored(file));
+            }
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+
+    private Path partial(final long id) {
+        return directory.resolve(PARTIAL + Long.toHexString(id));
+    }
+
+    private Map<String, Stored> files() throws IOException {
+        if (files == null) {
+            final Map<String, Stored> found = new HashMap<>();
+            for (final Path file : FileTrees.list(directory)) {
+                final String name = file.getFileName().toString();
+                if (CodeKey.isFileName(name)) {
+                    found.put(name, new Stored(file));
+                } else if (name.startsWith(PARTIAL)) {
+                    Files.delete(file);
+                }
+            }
+            files = found;
+        }
+        return files;
+    }
+}

@@ -1,0 +1,41 @@
+package io.berth.code;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Directories that hold code. */
+public final class FileTrees {
+    private FileTrees() {}
+
+    /** Deletes a file, or a directory with all in it, if it is there. Follows no link. */
+    public static void delete(final Path path) throws IOException {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            for (final Path child : list(path)) {
+                delete(child);
+            }
+        }
+        Files.deleteIfExists(path);
+    }
+
+    /** What is in a directory; nothing where there is none. */
+    public static List<Path> list(final Path directory) throws IOException {
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.toList();
+        } catch (final NoSuchFileException e) {
+            return List.of();
+        }
+    }
+
+    /** Brings a file, or the names in a directory, to the disk. */
+    static void sync(final Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+}

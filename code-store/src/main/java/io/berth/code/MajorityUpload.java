@@ -1,0 +1,154 @@
+package io.berth.code;
+
+import io.berth.config.BackgroundThread;
+import io.berth.control.ControlChannel;
+import io.berth.control.Fields;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Sends one file to all nodes at once, and waits until most of them have it on their disks. */
+final class MajorityUpload {
+    /** A node waits 10 s for a request, so a line of 50 kB/s to each will do. */
+    private static final int PIECE_BYTES = 512 << 10;
+
+    private static final int SILENCE_MS = 20_000;
+
+    /** For the others, once a majority has it. Who is slower fetches it from them. */
+    private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final CodeKey code;
+    private final long length;
+    private final Content content;
+    private final Function<String, List<ControlChannel>> learn;
+
+    // Guarded by this.
+    private final Set<String> addresses = new HashSet<>();
+    private final Set<Long> ids = new HashSet<>();
+    private final Map<String, IOException> failures = new TreeMap<>();
+    private int members;
+    private int running;
+    private int stored;
+
+    /** Is read once for each node. */
+    interface Content {
+        InputStream open() throws IOException;
+    }
+
+    /**
+     * @param learn gives the nodes of a list of endpoints.
+     */
+    MajorityUpload(
+            final CodeKey code,
+            final long length,
+            final Content content,
+            final Function<String, List<ControlChannel>> learn) {
+        this.code = code;
+        this.length = length;
+        this.content = content;
+        this.learn = learn;
+    }
+
+    synchronized void run(final List<ControlChannel> known) throws IOException {
+        known.forEach(this::start);
+        try {
+            while (running > 0 && 2 * stored <= members) {
+                wait();
+            }
+            final long deadlineNs = System.nanoTime() + LINGER_NS;
+            while (running > 0 && stored < members && deadlineNs - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadlineNs - System.nanoTime());
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+        if (2 * stored <= members) {
+            throw CodeClient.failure(
+                    stored == 0
+                            ? "no node has stored the code"
+                            : "only %d of %d nodes stored the code, and it takes a majority"
+                                    .formatted(stored, members),
+                    failures);
+        }
+    }
+
+    private void start(final ControlChannel node) {
+        if (addresses.add(node.address())) {
+            running++;
+            new BackgroundThread("berth-code-upload", 0, () -> serve(node)).start();
+        }
+    }
+
+    private void serve(final ControlChannel node) {
+        boolean hasStored = false;
+        try {
+            if (isNew(ask(node, CodeClient.NODES, null))) {
+                send(node);
+                hasStored = true;
+            }
+        } catch (final IOException e) {
+            synchronized (this) {
+                failures.put(node.address(), e);
+            }
+        } finally {
+            onEnd(hasStored);
+        }
+    }
+
+    /** The nodes say how many they are, and one that has two addresses counts once. */
+    private synchronized boolean isNew(final Fields node) throws IOException {
+        final long id = node.number("node");
+        final List<ControlChannel> all = learn.apply(node.text("ingress"));
+        members = Math.max(members, all.size());
+        all.forEach(this::start);
+        return ids.add(id);
+    }
+
+    private synchronized void onEnd(final boolean hasStored) {
+        running--;
+        stored += hasStored ? 1 : 0;
+        notifyAll();
+    }
+
+    private void send(final ControlChannel node) throws IOException {
+        try (InputStream in = content.open()) {
+            final long upload =
+                    ask(node, request(CodeClient.OFFER) + "&length=" + length, null)
+                            .number("upload");
+            boolean isStored = upload == 0;
+            for (long offset = 0; !isStored; offset += PIECE_BYTES) {
+                if (offset > length) {
+                    throw new IOException("the file changed while it was sent");
+                }
+                final String piece =
+                        request(CodeClient.PIECE) + "&upload=" + upload + "&offset=" + offset;
+                isStored = ask(node, piece, in.readNBytes(PIECE_BYTES)).number("stored") == 1;
+            }
+        }
+    }
+
+    private String request(final String path) {
+        return ControlChannel.request(path, "tenant", code.tenant(), "digest", code.digest());
+    }
+
+    private static Fields ask(final ControlChannel node, final String request, final byte[] body)
+            throws IOException {
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return node.ask(request, body, SILENCE_MS);
+            } catch (final IOException e) {
+                if (!CodeClient.mayPass(e) || !CodeClient.pause(attempt)) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.berth.code;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.commons.compress.archivers.zip.UnixStat;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
+
+/**
+ * The files of a directory, or one file, that make the code of a function. Their zip depends on
+ * names, content and "executable" alone: not on times, owners or the order on the disk.
+ */
+public final class SourceTree {
+    /** What version control, local clusters, Python, editors and desktops leave. */
+    private static final Pattern LEFT_OUT =
+            Pattern.compile(
+                    "\\.(git|hg|svn|berth|idea|vscode|DS_Store|mypy_cache|pytest_cache|ruff_cache)|__pycache__|__MACOSX|Thumbs\\.db|\\..*\\.sw[a-p]|\\.[#_].*|#.*#|.*~");
+
+    private static final LocalDateTime TIME = LocalDateTime.of(2000, 2, 2, 12, 0);
+
+    private final Path root;
+    private final SortedMap<String, Source> sources = new TreeMap<>();
+    private long bytes;
+
+    /**
+     * @param link its target; null: it is none.
+     */
+    private record Source(Path path, int mode, String link, long size, FileTime modified) {}
+
+    /**
+     * Looks at all files and reads none.
+     *
+     * @throws BadCode where they can't be the code of a function.
+     */
+    public SourceTree(final Path path) throws IOException {
+        root = path.toRealPath();
+        if (Files.isDirectory(root)) {
+            addAll(root, "");
+        } else {
+            add(root, Utf8Paths.text(path.getFileName()));
+        }
+    }
+
+    /** Whether both looks saw the same files with the same lengths and times. */
+    public boolean looksLike(final SourceTree other) {
+        return other != null && sources.equals(other.sources);
+    }
+
+    private void addAll(final Path directory, final String prefix) throws IOException {
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
+            for (final Path child : children) {
+                final String name = Utf8Paths.text(child.getFileName());
+                if (!LEFT_OUT.matcher(name).matches()) {
+                    add(child, prefix + name);
+                }
+            }
+        }
+    }
+
+    private void add(final Path path, final String name) throws IOException {
+        final PosixFileAttributes file =
+                Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        if (file.isRegularFile()) {
+            final int mode =
+                    file.permissions().contains(PosixFilePermission.OWNER_EXECUTE)
+                            ? UnixStat.DEFAULT_DIR_PERM
+                            : UnixStat.DEFAULT_FILE_PERM;
+            sources.put(
+                    name,
+                    new Source(
+                            path,
+                            UnixStat.FILE_FLAG | mode,
+                            null,
+                            file.size(),
+                            file.lastModifiedTime()));
+            bytes += file.size();
+        } else if (file.isSymbolicLink() && Files.exists(path)) {
+            final Path target = path.toRealPath();
+            if (!target.startsWith(root)) {
+                throw ZipLayout.linkLeadsOut(name, target);
+            }
+            final String link = "./" + Utf8Paths.text(path.getParent().relativize(target));
+            sources.put(
+                    name,
+                    new Source(
+                            path, UnixStat.LINK_FLAG | UnixStat.DEFAULT_LINK_PERM, link, 0, null));
+        } else if (file.isDirectory() && !belongsToThisMachine(path)) {
+            sources.put(
+                    name + '/',
+                    new Source(path, UnixStat.DIR_FLAG | UnixStat.DEFAULT_DIR_PERM, null, 0, null));
+            addAll(path, name + '/');
+        }
+        Archive.checkUnpacked(bytes);
+        Archive.checkEntries(sources.size());
+    }
+
+    /** A virtual environment of Python, or a local cluster with its keys. */
+    private static boolean belongsToThisMachine(final Path directory) {
+        return Files.exists(directory.resolve("pyvenv.cfg"))
+                || Files.exists(directory.resolve("cluster.properties"))
+                        && Files.isDirectory(directory.resolve("node-0"));
+    }
+
+    /** Writes the zip to a file. */
+    public Archive pack(final Path zip) throws IOException {
+        try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
+            for (final Map.Entry<String, Source> named : sources.entrySet()) {
+                final Source source = named.getValue();
+                final ZipArchiveEntry entry = new ZipArchiveEntry(named.getKey());
+                // A zip holds local time.
+                entry.setTime(TIME.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
+                entry.setUnixMode(source.mode());
+                entry.setSize(source.size());
+                out.putArchiveEntry(entry);
+                if (source.link() != null) {
+                    out.write(source.link().getBytes(StandardCharsets.UTF_8));
+                } else if (source.size() > 0) {
+                    Files.copy(source.path(), out);
+                }
+                out.closeArchiveEntry();
+                Archive.checkZipped(out.getBytesWritten());
+            }
+        }
+        return Archive.of(zip);
+    }
+}

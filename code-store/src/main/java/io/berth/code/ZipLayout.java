@@ -1,0 +1,149 @@
+package io.berth.code;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/**
+ * Where the entries of a zip go when it is unpacked, so that nothing leads out of its directory.
+ */
+final class ZipLayout {
+    private static final int MOST_PATH_BYTES = 1_024;
+    private static final int MOST_NAME_BYTES = 255;
+    private static final int BLOCK = 4_096;
+
+    final SortedMap<String, ZipArchiveEntry> files = new TreeMap<>();
+
+    /** Targets by name. */
+    final SortedMap<String, String> links = new TreeMap<>();
+
+    /** Each after its parent. */
+    final SortedSet<String> directories = new TreeSet<>();
+
+    private long bytes;
+
+    ZipLayout(final ZipFile zip) throws IOException {
+        for (final ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+            add(zip, entry);
+            Archive.checkEntries(entries());
+        }
+        for (final String name :
+                Stream.concat(files.keySet().stream(), links.keySet().stream()).toList()) {
+            if (directories.contains(name) || files.containsKey(name) && links.containsKey(name)) {
+                throw new BadCode(
+                        "the zip has '" + name + "' as two kinds of file: zip the directory anew");
+            }
+        }
+        if (files.isEmpty()) {
+            throw new BadCode("the code has no file");
+        }
+    }
+
+    /** No less than it takes when it is unpacked. */
+    long diskBytes() {
+        return bytes + (long) BLOCK * entries();
+    }
+
+    private int entries() {
+        return files.size() + links.size() + directories.size();
+    }
+
+    private void add(final ZipFile zip, final ZipArchiveEntry entry) throws IOException {
+        // Some programs of Windows write their own separator.
+        final String written = decode(entry.getRawName()).replace('\\', '/');
+        final List<String> parts = parts(written);
+        if (written.startsWith("/") && !parts.isEmpty() || parts.contains("..")) {
+            throw new BadCode(
+                    "'"
+                            + written
+                            + "' leads out of the zip: zip the files from within their directory");
+        }
+        if (parts.isEmpty() || parts.contains("__MACOSX") || parts.contains(".DS_Store")) {
+            return;
+        }
+        if (!zip.canReadEntryData(entry)
+                || entry.getMethod() != ZipEntry.STORED && entry.getMethod() != ZipEntry.DEFLATED) {
+            throw new BadCode("'" + written + "' is encrypted or not deflated: make a plain zip");
+        }
+        for (int depth = 1; depth < parts.size(); depth++) {
+            directories.add(String.join("/", parts.subList(0, depth)));
+        }
+        final String name = String.join("/", parts);
+        if (written.endsWith("/")) {
+            directories.add(name);
+        } else if (entry.isUnixSymlink()) {
+            try (InputStream in = zip.getInputStream(entry)) {
+                links.put(
+                        name,
+                        target(name, parts.size() - 1, decode(in.readNBytes(MOST_PATH_BYTES + 1))));
+            }
+        } else {
+            Archive.checkUnpacked(entry.getSize());
+            bytes += entry.getSize();
+            Archive.checkUnpacked(bytes);
+            // Jars that were merged have names twice; as in a JVM, the last counts.
+            files.put(name, entry);
+        }
+    }
+
+    /** A link goes up first, through real directories, then only down: so no chain leads out. */
+    private static String target(final String name, final int depth, final String target) {
+        final List<String> parts = parts(target);
+        final int ups = Collections.frequency(parts, "..");
+        if (target.startsWith("/") || ups > depth || parts.lastIndexOf("..") != ups - 1) {
+            throw linkLeadsOut(name, target);
+        }
+        return parts.isEmpty() ? "." : String.join("/", parts);
+    }
+
+    static BadCode linkLeadsOut(final String name, final Object target) {
+        return new BadCode(
+                "link '"
+                        + name
+                        + "' leads out of the code, to "
+                        + target
+                        + ": put a copy in its place");
+    }
+
+    private static List<String> parts(final String path) {
+        final List<String> parts =
+                Arrays.stream(path.split("/"))
+                        .filter(part -> !part.isEmpty() && !part.equals("."))
+                        .toList();
+        if (path.indexOf('\0') >= 0
+                || length(path) > MOST_PATH_BYTES
+                || parts.stream().anyMatch(part -> length(part) > MOST_NAME_BYTES)) {
+            throw new BadCode(
+                    "a path in the code has at most %d bytes, %d in one name, and no zero, unlike '%.80s'"
+                            .formatted(MOST_PATH_BYTES, MOST_NAME_BYTES, path));
+        }
+        return parts;
+    }
+
+    private static int length(final String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** macOS writes UTF-8 without saying so, Windows its old code page. */
+    private static String decode(final byte[] name) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(name)).toString();
+        } catch (final CharacterCodingException e) {
+            return new String(name, Charset.forName("IBM437"));
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.berth.control;
+
+import io.berth.wire.Identity;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/** Asks one control service, never through a proxy. Every wait is bounded. Any thread. */
+public final class ControlChannel {
+    private static final int CONNECT_MS = 2_000;
+
+    private final String address;
+    private final Supplier<Identity> key;
+
+    /** Of the last answer: with it a request needs one round trip, and a body is sent once. */
+    private final AtomicReference<String> nextChallenge = new AtomicReference<>();
+
+    /**
+     * @param address {@code host:port}; of a node that of its ingress.
+     * @param key who asks; gives null for somebody without a key.
+     */
+    public ControlChannel(final String address, final Supplier<Identity> key) {
+        this.address = address;
+        this.key = key;
+    }
+
+    /** One for each node in a list of ingress endpoints, with or without ids. */
+    public static List<ControlChannel> to(final String ingress, final Supplier<Identity> key) {
+        return Arrays.stream(ingress.strip().split("[,;\\s]+"))
+                .map(endpoint -> endpoint.substring(endpoint.indexOf('=') + 1))
+                .filter(endpoint -> !endpoint.isEmpty())
+                .map(endpoint -> endpoint.replaceFirst("^([^\\[]*:.*)(:\\d+)$", "[$1]$2"))
+                .map(endpoint -> new ControlChannel(endpoint, key))
+                .toList();
+    }
+
+    /** A path with parameters: a name, its value, the next name. */
+    public static String request(final String path, final Object... parameters) {
+        final StringBuilder request = new StringBuilder(path);
+        for (int i = 0; i < parameters.length; i += 2) {
+            request.append(i == 0 ? '?' : '&')
+                    .append(parameters[i])
+                    .append('=')
+                    .append(
+                            URLEncoder.encode(
+                                    parameters[i + 1].toString(), StandardCharsets.UTF_8));
+        }
+        return request.toString();
+    }
+
+    /** Where it asks. */
+    public String address() {
+        return address;
+    }
+
+    /** As {@link #open}, for an answer of named values. */
+    public Fields ask(final String request, final byte[] body, final int limitMs)
+            throws IOException {
+        try (InputStream in = open(request, body, limitMs)) {
+            return Fields.read(in);
+        }
+    }
+
+    /**
+     * Sends a request, which may arrive twice, and returns the body of its answer.
+     *
+     * @param body null: none.
+     * @param limitMs the longest silence.
+     * @throws ControlException where the service says no.
+     */
+    public InputStream open(final String request, final byte[] body, final int limitMs)
+            throws IOException {
+        final Identity identity = identity();
+        HttpURLConnection answer =
+                post(request, body, limitMs, identity, nextChallenge.getAndSet(null));
+        if (answer.getResponseCode() == ControlException.REFUSED && challengeOf(answer) != null) {
+            reason(answer); // read to its end, the connection is used again
+            answer = post(request, body, limitMs, identity, challengeOf(answer));
+        }
+        nextChallenge.set(challengeOf(answer));
+        if (answer.getResponseCode() != HttpURLConnection.HTTP_OK) {
+            throw new ControlException(answer.getResponseCode(), reason(answer));
+        }
+        return answer.getInputStream();
+    }
+
+    private Identity identity() throws IOException {
+        try {
+            return key.get();
+        } catch (final IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static String challengeOf(final HttpURLConnection answer) {
+        final String challenge = answer.getHeaderField(ControlGate.CHALLENGE);
+        return challenge != null && challenge.matches("[0-9a-f]{64}") ? challenge : null;
+    }
+
+    private HttpURLConnection post(
+            final String request,
+            final byte[] body,
+            final int limitMs,
+            final Identity identity,
+            final String challenge)
+            throws IOException {
+        try {
+            final HttpURLConnection http =
+                    (HttpURLConnection)
+                            URI.create("http://" + address + request)
+                                    .toURL()
+                                    .openConnection(Proxy.NO_PROXY);
+            http.setRequestMethod("POST");
+            http.setInstanceFollowRedirects(false);
+            http.setConnectTimeout(CONNECT_MS);
+            http.setReadTimeout(limitMs);
+            http.setRequestProperty(
+                    ControlGate.KEY,
+                    identity == null ? ControlGate.NO_KEY : identity.publicKey().toString());
+            final String bodyDigest = body == null ? null : Sha256.of(body);
+            if (challenge != null && identity != null) {
+                final byte[] signed = ControlGate.signed(challenge, request, bodyDigest);
+                http.setRequestProperty(ControlGate.CHALLENGE, challenge);
+                http.setRequestProperty(
+                        ControlGate.SIGNATURE,
+                        HexFormat.of().formatHex(identity.sign(ControlGate.PURPOSE, signed)));
+            }
+            if (body == null) {
+                http.connect();
+            } else {
+                http.setRequestProperty(ControlGate.BODY, bodyDigest);
+                send(http, body, limitMs);
+            }
+            http.getResponseCode();
+            return http;
+        } catch (final UnknownHostException | IllegalArgumentException e) {
+            throw new IOException("no such host is known", e);
+        }
+    }
+
+    /** A socket has no time limit for writing, so a timer closes it. */
+    private static void send(final HttpURLConnection http, final byte[] body, final int limitMs)
+            throws IOException {
+        http.setDoOutput(true);
+        http.setFixedLengthStreamingMode(body.length);
+        final CompletableFuture<Boolean> isLate = new CompletableFuture<>();
+        try (OutputStream out = http.getOutputStream()) {
+            isLate.completeOnTimeout(true, limitMs, TimeUnit.MILLISECONDS)
+                    .thenAccept(
+                            late -> {
+                                if (late) {
+                                    http.disconnect();
+                                }
+                            });
+            out.write(body);
+        } finally {
+            isLate.complete(false);
+        }
+    }
+
+    private static String reason(final HttpURLConnection answer) throws IOException {
+        try (InputStream in = answer.getErrorStream()) {
+            final String reason = in == null ? "" : Fields.read(in).text("error");
+            return reason.isEmpty()
+                    ? "what answers there is no node (HTTP " + answer.getResponseCode() + ")"
+                    : reason;
+        }
+    }
+}

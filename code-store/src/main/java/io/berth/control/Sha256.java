@@ -1,0 +1,57 @@
+package io.berth.control;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/** SHA-256 digests as 64 hexadecimal digits. */
+public final class Sha256 {
+    private static final Pattern FORM = Pattern.compile("[0-9a-f]{64}");
+
+    private Sha256() {}
+
+    public static boolean isDigest(final String text) {
+        return text != null && FORM.matcher(text).matches();
+    }
+
+    public static String of(final byte[] bytes) {
+        return HexFormat.of().formatHex(start().digest(bytes));
+    }
+
+    public static String of(final Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return copy(in, OutputStream.nullOutputStream(), Long.MAX_VALUE);
+        }
+    }
+
+    /** Copies a stream, unless it is longer than allowed, and returns its digest. */
+    public static String copy(final InputStream in, final OutputStream out, final long mostBytes)
+            throws IOException {
+        final MessageDigest digest = start();
+        final byte[] buffer = new byte[1 << 16];
+        long total = 0;
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            total += count;
+            if (total > mostBytes) {
+                throw new IOException("it has more than " + mostBytes + " bytes");
+            }
+            digest.update(buffer, 0, count);
+            out.write(buffer, 0, count);
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private static MessageDigest start() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (final NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        }
+    }
+}

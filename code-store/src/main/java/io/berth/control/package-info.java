@@ -1,0 +1,2 @@
+/** Signed requests over HTTP to the control service of one process. */
+package io.berth.control;
