@@ -201,6 +201,14 @@
       <validValue name="REQUIRE" description="no session without a key">4</validValue>
       <validValue name="UNDO_REQUIRE" description="sessions without a key may do everything">5</validValue>
     </enum>
+    <enum name="FunctionAction" encodingType="uint8" sinceVersion="2" description="What ChangeFunction does">
+      <validValue name="DOCUMENT" description="sets the document alone">0</validValue>
+      <validValue name="PUBLISH" description="makes a version, unless the newest one runs the same">1</validValue>
+      <validValue name="SET_ALIAS" description="makes the alias or points it elsewhere">2</validValue>
+      <validValue name="PROVISION" description="sets the provisioned sandboxes of the alias or version">3</validValue>
+      <validValue name="ROLL_BACK" description="brings the alias or the function back to what it was, or the function to the version">4</validValue>
+      <validValue name="DELETE" description="deletes the alias or version">5</validValue>
+    </enum>
     <enum name="KeyFinding" encodingType="uint8" description="Whether the leader certifies with a key that a worker has">
       <validValue name="SAME" description="it has that key">0</validValue>
       <validValue name="MISSING" description="the leader has no key for the worker">1</validValue>
@@ -210,7 +218,7 @@
       <validValue name="NONE" description="not set">0</validValue>
       <validValue name="HANDLER" description="a Java function loaded from a jar">1</validValue>
       <validValue name="SYNTHETIC" description="holds its slot for a given time">2</validValue>
-            <validValue name="PROCESS" description="a process that speaks the Runtime API; its code is the SHA-256 of a manifest, 64 hex digits; from feature level 2 on">3</validValue>
+      <validValue name="PROCESS" description="a process that speaks the Runtime API; its code is the SHA-256 of a manifest, 64 hex digits; from feature level 2 on">3</validValue>
     </enum>
   </types>
 
@@ -831,6 +839,90 @@
   <sbe:message name="ListHeldCalls" id="128" sinceVersion="2" description="One page of the clients that hold calls back; answered with HeldCallsPage">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="cursor" id="2" type="uint32" description="0 at first, then nextCursor"/>
+  </sbe:message>
+
+  <!-- versions and aliases: 230 to 259 -->
+  <sbe:message name="ResolveRoute" id="230" sinceVersion="2" description="As ResolveFunction, for a name that may end with a colon and a version or alias">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <data name="tenant" id="2" type="varString" description="name of the tenant"/>
+    <data name="name" id="3" type="varString" description="name of the function"/>
+  </sbe:message>
+  <sbe:message name="FunctionRoute" id="231" sinceVersion="2" description="Answers ResolveRoute">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="correlationId" id="3" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="functionId" id="4" type="uint64" description="function id of the version"/>
+    <field name="secondFunctionId" id="5" type="uint64" description="that of the second version; 0: none"/>
+    <field name="aliasOf" id="6" type="uint64" description="id of the function whose alias the name is; 0: it is no alias"/>
+    <field name="version" id="7" type="int32" description="published version; 0: the function itself"/>
+    <field name="secondVersion" id="8" type="int32" description="the version that gets a share of the calls; 0: none"/>
+    <field name="secondWeight" id="9" type="int32" description="that share in millionths"/>
+    <field name="reason" id="10" type="RejectReason" description="NONE: resolved"/>
+  </sbe:message>
+  <sbe:message name="RoutesChanged" id="232" sinceVersion="2" description="To sessions that have resolved an alias of the function since the last one: ask again">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="functionId" id="3" type="uint64" description="as aliasOf in FunctionRoute"/>
+  </sbe:message>
+  <sbe:message name="ChangeFunction" id="233" sinceVersion="2" description="Changes versions or aliases, and the document, if the function is as last read; answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="functionId" id="2" type="uint64" description="as last read; 0: there was no such function"/>
+    <field name="revision" id="3" type="int64" description="as last read"/>
+    <field name="version" id="4" type="int32" description="published version; 0: the function itself"/>
+    <field name="secondVersion" id="5" type="int32" description="the version that gets a share of the calls; 0: none"/>
+    <field name="secondWeight" id="6" type="int32" description="that share in millionths"/>
+    <field name="provisioned" id="7" type="int32" description="sandboxes kept started for the alias or version"/>
+    <field name="action" id="8" type="FunctionAction" description="what is to be done"/>
+    <data name="tenant" id="9" type="varString" description="name of the tenant"/>
+    <data name="name" id="10" type="varString" description="name of the function"/>
+    <data name="alias" id="11" type="varString" description="name of the alias; empty: none"/>
+    <data name="document" id="12" type="varString" description="SHA-256 of what front ends keep of the function, 64 hex digits; empty: nothing"/>
+  </sbe:message>
+  <sbe:message name="DeployFunction" id="234" sinceVersion="2" description="CreateFunction with a document, if the function is as last read; answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="functionId" id="2" type="uint64" description="as last read; 0: there was no such function"/>
+    <field name="revision" id="3" type="int64" description="as last read"/>
+    <field name="timeoutNs" id="4" type="int64" description="as in CreateFunction"/>
+    <field name="keepAliveNs" id="5" type="int64" description="as in CreateFunction"/>
+    <field name="expectedStartUpNs" id="6" type="int64" description="as in CreateFunction"/>
+    <field name="memoryMb" id="7" type="uint32" description="as in CreateFunction"/>
+    <field name="reservedConcurrency" id="8" type="uint32" description="as in CreateFunction"/>
+    <field name="maxQueued" id="9" type="uint32" description="as in CreateFunction"/>
+    <field name="provisionedConcurrency" id="10" type="uint32" description="as in CreateFunction"/>
+    <field name="scaleUpSize" id="11" type="uint32" description="as in CreateFunction"/>
+    <field name="kind" id="12" type="SandboxKind" description="as in CreateFunction"/>
+    <data name="tenant" id="13" type="varString" description="name of the tenant"/>
+    <data name="name" id="14" type="varString" description="name of the function"/>
+    <data name="code" id="15" type="varString" description="as in CreateFunction"/>
+    <data name="labels" id="16" type="varString" description="as in CreateFunction"/>
+    <data name="document" id="17" type="varString" description="SHA-256 of what front ends keep of the function, 64 hex digits; empty: nothing"/>
+  </sbe:message>
+  <sbe:message name="ListVersions" id="235" sinceVersion="2" description="One page of the versions and aliases of a function">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="cursor" id="2" type="uint32" description="0 at first, then nextCursor"/>
+    <data name="tenant" id="3" type="varString" description="name of the tenant"/>
+    <data name="name" id="4" type="varString" description="name of the function"/>
+  </sbe:message>
+  <sbe:message name="VersionPage" id="236" sinceVersion="2" description="Answers ListVersions">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="correlationId" id="3" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="functionId" id="4" type="uint64" description="function id"/>
+    <field name="revision" id="5" type="int64" description="grows with each change of the function, its versions and aliases"/>
+    <field name="nextCursor" id="6" type="uint32" description="4294967295: no more"/>
+    <field name="nextVersion" id="7" type="int32" description="number of the next version that is published"/>
+    <field name="reason" id="8" type="RejectReason" description="NONE, or why there is nothing to list"/>
+    <group name="qualifiers" id="9" dimensionType="groupSizeEncoding" description="the function itself, its versions, its aliases; as many as fit in 1 KiB">
+      <field name="changedAtNs" id="10" type="int64" description="timestamp of the entry that deployed or set it; 0: not known"/>
+      <field name="version" id="11" type="int32" description="published version; 0: the function itself"/>
+      <field name="secondVersion" id="12" type="int32" description="the version that gets a share of the calls; 0: none"/>
+      <field name="secondWeight" id="13" type="int32" description="that share in millionths"/>
+      <field name="provisioned" id="14" type="int32" description="sandboxes kept started for it"/>
+      <field name="hasFormer" id="15" type="BooleanType" description="TRUE: it can be rolled back"/>
+      <data name="name" id="16" type="varString" description="$LATEST, the number, or the name of the alias"/>
+    </group>
+    <data name="formerCode" id="17" type="varString" description="code that a rollback of the function brings back"/>
+    <data name="document" id="18" type="varString" description="SHA-256 of what front ends keep of the function, 64 hex digits; empty: nothing"/>
   </sbe:message>
 
   <!-- balancer to operator: 101 to 119 -->

@@ -459,6 +459,36 @@
     <field name="bookedFailed" id="3" type="int64" description="the same"/>
     <field name="leaseExtraNs" id="4" type="int64" description="by so much SetLease has raised the lease"/>
   </sbe:message>
+  <sbe:message name="Deployment" id="23" sinceVersion="2" description="What is kept of a function or version beside its settings">
+    <field name="recordIndex" id="1" type="int32" description="index of the record"/>
+    <field name="generation" id="2" type="int64" description="generation of the index"/>
+    <field name="function" id="3" type="int32" description="index of the function or published version"/>
+    <field name="versionOf" id="4" type="int32" description="of a version: index of its function"/>
+    <field name="number" id="5" type="int32" description="of a version: its number; of a function: the last number given"/>
+    <field name="provisioned" id="6" type="int32" description="of a version: sandboxes kept started, without those of aliases"/>
+    <field name="revision" id="7" type="int64" description="changes of the function, its versions and aliases"/>
+    <field name="lastChange" id="8" type="int64" description="correlation id of the last change that named a revision"/>
+    <field name="changedAtNs" id="9" type="int64" description="timestamp of the entry that deployed what it runs"/>
+    <field name="formerKind" id="10" type="int32" description="what it ran before that, as SandboxKind; 0: nothing"/>
+    <field name="formerMemoryMb" id="11" type="int32" description="memory of a sandbox then"/>
+    <field name="formerTimeoutNs" id="12" type="int64" description="time limit then"/>
+    <field name="formerStartUpNs" id="13" type="int64" description="first estimate of a start then"/>
+    <field name="formerLabels" id="14" type="int64" description="labels required then, a bit each"/>
+    <data name="formerCode" id="15" type="varString" description="code then"/>
+    <data name="document" id="16" type="varString" description="SHA-256 of what front ends keep of the function; empty: nothing"/>
+  </sbe:message>
+  <sbe:message name="Alias" id="24" sinceVersion="2" description="Names that lead to versions of a function">
+    <field name="recordIndex" id="1" type="int32" description="index of the record"/>
+    <field name="generation" id="2" type="int64" description="generation of the index"/>
+    <field name="function" id="3" type="int32" description="index of its function"/>
+    <field name="version" id="4" type="int32" description="where its calls go; 0: to the function itself"/>
+    <field name="secondVersion" id="5" type="int32" description="where a share of them goes; 0: nowhere"/>
+    <field name="secondWeight" id="6" type="int32" description="that share in millionths"/>
+    <field name="formerVersion" id="7" type="int32" description="the version that last had all its calls; -1: none"/>
+    <field name="provisioned" id="10" type="int32" description="sandboxes kept started over its versions"/>
+    <field name="changedAtNs" id="11" type="int64" description="timestamp of the entry that set it"/>
+    <data name="name" id="12" type="varString" description="its name"/>
+  </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>
     <field name="structuralDigest" id="2" type="uint64" description="over the state"/>

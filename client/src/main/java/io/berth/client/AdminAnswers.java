@@ -17,6 +17,7 @@ import io.berth.schemas.protocol.SessionUseDecoder;
 import io.berth.schemas.protocol.StatusReplyDecoder;
 import io.berth.schemas.protocol.StoragePolicyReplyDecoder;
 import io.berth.schemas.protocol.TenantPageDecoder;
+import io.berth.schemas.protocol.VersionPageDecoder;
 import io.berth.schemas.protocol.WorkerPageDecoder;
 import io.berth.wire.RecordFields;
 import java.nio.ByteOrder;
@@ -159,6 +160,9 @@ final class AdminAnswers {
                             new CellEpochReplyDecoder().wrapAndApplyHeader(buffer, offset, header));
             case KeysChangedDecoder.TEMPLATE_ID ->
                     new KeysChangedDecoder().wrapAndApplyHeader(buffer, offset, header).problem();
+            case VersionPageDecoder.TEMPLATE_ID ->
+                    AdminVersions.pageOf(
+                            new VersionPageDecoder().wrapAndApplyHeader(buffer, offset, header));
             case KeyPageDecoder.TEMPLATE_ID -> AdminKeys.copyOfPage(buffer, offset);
             default -> null;
         };

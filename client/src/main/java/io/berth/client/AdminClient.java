@@ -1,5 +1,6 @@
 package io.berth.client;
 
+import static io.berth.client.AdminNames.checkFunction;
 import static io.berth.client.AdminNames.checkName;
 import static io.berth.client.AdminNames.checkNewName;
 
@@ -107,7 +108,7 @@ public final class AdminClient implements AutoCloseable {
         final String tenant = settings.tenant();
         final String name = settings.name();
         checkName("tenant", tenant);
-        checkName("function name", name);
+        checkFunction(name);
         checkNewName(
                 "tenant",
                 tenant,
@@ -132,7 +133,7 @@ public final class AdminClient implements AutoCloseable {
      */
     public AdminReply setBookings(final String tenant, final String name, final BookingMode mode) {
         checkName("tenant", tenant);
-        checkName("function name", name);
+        checkFunction(name);
         if (mode.value() > BookingMode.OFF.value()) {
             throw new IllegalArgumentException("mode must be AUTO, ON or OFF: " + mode);
         }
@@ -156,7 +157,7 @@ public final class AdminClient implements AutoCloseable {
     /** Deletes a function. */
     public AdminReply deleteFunction(final String tenant, final String name) {
         checkName("tenant", tenant);
-        checkName("function name", name);
+        checkFunction(name);
         final DeleteFunctionEncoder message = questions.begin(new DeleteFunctionEncoder());
         message.tenant(tenant).name(name);
         final AdminReply reply = questions.command("delete function", message);
@@ -177,7 +178,7 @@ public final class AdminClient implements AutoCloseable {
     /** The function, null: there is none of that name. */
     public FunctionInfo describeFunction(final String tenant, final String name) {
         checkName("tenant", tenant);
-        checkName("function name", name);
+        checkFunction(name);
         final DescribeFunctionEncoder message = questions.begin(new DescribeFunctionEncoder());
         message.tenant(tenant).name(name);
         final String what = "describe function";
@@ -429,6 +430,11 @@ public final class AdminClient implements AutoCloseable {
     public DigestMarkInfo markDigest() {
         final MarkDigestEncoder message = questions.begin(new MarkDigestEncoder());
         return questions.info("mark digest", message, DigestMarkDecoder.TEMPLATE_ID);
+    }
+
+    /** Published versions and aliases. */
+    public AdminVersions versions() {
+        return new AdminVersions(this, questions);
     }
 
     /** Who may do what. */

@@ -1,6 +1,7 @@
 package io.berth.client;
 
 import io.berth.wire.NameText;
+import io.berth.wire.Qualifier;
 import java.util.function.BooleanSupplier;
 
 /** Which names an operator may say. */
@@ -23,6 +24,13 @@ final class AdminNames {
         if (fault != null && !isKnown.getAsBoolean()) {
             throw new IllegalArgumentException(
                     "no new " + what + " can be named '" + name + "': " + fault);
+        }
+    }
+
+    /** The name may end with a version or an alias. */
+    static void checkFunction(final String name) {
+        if (!Qualifier.isPossibleFunction(name)) {
+            checkName("function name", name);
         }
     }
 }

@@ -30,7 +30,7 @@ public final class Explanations {
      */
     public List<ExplainedCall> ofFunction(final String tenant, final String name) {
         AdminNames.checkName("tenant", tenant);
-        AdminNames.checkName("function name", name);
+        AdminNames.checkFunction(name);
         return ask(CallId.of(0), tenant, name);
     }
 

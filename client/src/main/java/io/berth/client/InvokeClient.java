@@ -14,6 +14,7 @@ import io.berth.client.transport.ClusterLinkHandler;
 import io.berth.client.transport.PayloadConnections;
 import io.berth.client.transport.RunPublisher;
 import io.berth.config.JdkAccess;
+import io.berth.wire.Qualifier;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
@@ -122,7 +123,9 @@ public final class InvokeClient implements AutoCloseable {
      */
     public int function(final String tenant, final String name) {
         checkName("tenant", tenant);
-        checkName("function name", name);
+        if (!Qualifier.isPossibleFunction(name)) {
+            checkName("function name", name);
+        }
         return protocol.function(tenant, name);
     }
 

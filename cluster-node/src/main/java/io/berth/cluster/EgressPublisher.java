@@ -7,10 +7,12 @@ import io.berth.placement.OperatorMessages.OperatorMessage;
 import io.berth.placement.OperatorPages.FunctionPage;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.Preface;
+import io.berth.placement.VersionMessages.FunctionRoute;
 import io.berth.placement.WorkerMessages.StartSandbox;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PlacedEncoder;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.RoutesChangedEncoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StoragePolicyReplyEncoder;
 import io.berth.wire.CodeContent;
@@ -19,6 +21,8 @@ import java.util.function.ToIntFunction;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 
 /**
  * Turns what the state machine says into egress: gives each message its leadership term, its number
@@ -41,6 +45,9 @@ public final class EgressPublisher implements PlacementOutput {
     private final Long2LongHashMap egressNumbers = new Long2LongHashMap(0);
     private final Long2LongHashMap peerVersions = new Long2LongHashMap(1);
     private final PlacedEncoder certificate = new PlacedEncoder();
+
+    /** By session, the functions whose aliases it has resolved in this term. */
+    private final Long2ObjectHashMap<LongHashSet> aliasUsers = new Long2ObjectHashMap<>();
 
     /**
      * Grows beyond a message's bound only where a message would be refused for its length
@@ -96,6 +103,7 @@ public final class EgressPublisher implements PlacementOutput {
     public void onNewTerm(final long newTerm) {
         term = newTerm;
         egressNumbers.clear();
+        aliasUsers.clear();
         outbox.clear();
     }
 
@@ -107,6 +115,7 @@ public final class EgressPublisher implements PlacementOutput {
     /** The cluster has closed a session. */
     public void onSessionClosed(final long sessionId) {
         egressNumbers.remove(sessionId);
+        aliasUsers.remove(sessionId);
         peerVersions.remove(sessionId);
         outbox.onSessionClosed(sessionId);
     }
@@ -155,6 +164,23 @@ public final class EgressPublisher implements PlacementOutput {
     }
 
     @Override
+    public void routesChanged(final long functionId) {
+        aliasUsers.forEachLong(
+                (sessionId, functions) -> {
+                    if (functions.remove(functionId)) {
+                        answer(
+                                sessionId,
+                                to ->
+                                        new RoutesChangedEncoder()
+                                                .wrapAndApplyHeader(
+                                                        to, 0, new MessageHeaderEncoder())
+                                                .functionId(functionId)
+                                                .limit());
+                    }
+                });
+    }
+
+    @Override
     public void send(final EgressMessage message) {
         if (message instanceof Placed placed) {
             problems.onPlaced(placed.functionId);
@@ -166,6 +192,11 @@ public final class EgressPublisher implements PlacementOutput {
             tellProblems(message);
             if (message instanceof OperatorMessage answer) {
                 tellPreface(answer);
+            }
+            if (message instanceof FunctionRoute route && route.aliasOf != 0) {
+                aliasUsers
+                        .computeIfAbsent(route.sessionId, id -> new LongHashSet())
+                        .add(route.aliasOf);
             }
             keepReadable(message);
             final int length = message.encode(buffer);

@@ -7,12 +7,14 @@ import io.berth.placement.OperatorMessages.AdminResult;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeCellEpochDecoder;
 import io.berth.schemas.protocol.ForgetWorkerDecoder;
 import io.berth.schemas.protocol.InitialiseCellDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.ListHeldCallsDecoder;
 import io.berth.schemas.protocol.ListInvocationsDecoder;
+import io.berth.schemas.protocol.ListVersionsDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RaiseCellEpochDecoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -180,6 +182,8 @@ public final class IngressAdapter {
                 || templateId == ForgetWorkerDecoder.TEMPLATE_ID
                 || templateId == SetBookingsDecoder.TEMPLATE_ID
                 || templateId == SetLeaseDecoder.TEMPLATE_ID
+                || templateId >= ChangeFunctionDecoder.TEMPLATE_ID
+                        && templateId <= ListVersionsDecoder.TEMPLATE_ID
                 || templateId == ListHeldCallsDecoder.TEMPLATE_ID
                 || templateId == RaiseCellEpochDecoder.TEMPLATE_ID
                 || templateId == DescribeCellEpochDecoder.TEMPLATE_ID;

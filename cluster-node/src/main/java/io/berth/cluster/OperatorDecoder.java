@@ -27,12 +27,18 @@ import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.OperatorRequests.UndrainWorker;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.VersionMessages.ChangeFunction;
+import io.berth.placement.VersionMessages.DeployFunction;
+import io.berth.placement.VersionMessages.Guard;
+import io.berth.placement.VersionMessages.ListVersions;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.CancelInvocationDecoder;
+import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.CreateFunctionDecoder;
 import io.berth.schemas.protocol.DeleteFunctionDecoder;
+import io.berth.schemas.protocol.DeployFunctionDecoder;
 import io.berth.schemas.protocol.DescribeCellEpochDecoder;
 import io.berth.schemas.protocol.DescribeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeInvocationDecoder;
@@ -40,12 +46,14 @@ import io.berth.schemas.protocol.DescribePolicyDecoder;
 import io.berth.schemas.protocol.DrainWorkerDecoder;
 import io.berth.schemas.protocol.EvacuateZoneDecoder;
 import io.berth.schemas.protocol.ForgetWorkerDecoder;
+import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.InitialiseCellDecoder;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.ListFunctionsDecoder;
 import io.berth.schemas.protocol.ListHeldCallsDecoder;
 import io.berth.schemas.protocol.ListInvocationsDecoder;
 import io.berth.schemas.protocol.ListTenantsDecoder;
+import io.berth.schemas.protocol.ListVersionsDecoder;
 import io.berth.schemas.protocol.ListWorkersDecoder;
 import io.berth.schemas.protocol.MarkDigestDecoder;
 import io.berth.schemas.protocol.PlacementPolicy;
@@ -59,6 +67,8 @@ import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
 import io.berth.schemas.protocol.UndrainWorkerDecoder;
 import io.berth.wire.RecordFields;
+import io.berth.wire.Route;
+import java.util.List;
 
 /** Reads what operators say. */
 final class OperatorDecoder extends IngressDecoder {
@@ -97,6 +107,9 @@ final class OperatorDecoder extends IngressDecoder {
             case SetBookingsDecoder.TEMPLATE_ID -> read(of(new SetBookingsDecoder()));
             case SetLeaseDecoder.TEMPLATE_ID -> read(of(new SetLeaseDecoder()));
             case ListHeldCallsDecoder.TEMPLATE_ID -> read(of(new ListHeldCallsDecoder()));
+            case ChangeFunctionDecoder.TEMPLATE_ID -> read(of(new ChangeFunctionDecoder()));
+            case DeployFunctionDecoder.TEMPLATE_ID -> read(of(new DeployFunctionDecoder()));
+            case ListVersionsDecoder.TEMPLATE_ID -> read(of(new ListVersionsDecoder()));
             default -> null;
         };
     }
@@ -246,5 +259,44 @@ final class OperatorDecoder extends IngressDecoder {
 
     private ListHeldCalls read(final ListHeldCallsDecoder m) {
         return new ListHeldCalls(session, m.correlationId(), m.cursor());
+    }
+
+    // ---- versions and aliases
+
+    private ChangeFunction read(final ChangeFunctionDecoder m) {
+        isSound = m.action().value() <= FunctionAction.DELETE.value();
+        return new ChangeFunction(
+                m.action(),
+                RecordFields.read(Route.class, m),
+                m.provisioned(),
+                text(m::getTenant),
+                text(m::getName),
+                text(m::getAlias),
+                new Guard(
+                        session,
+                        m.correlationId(),
+                        m.functionId(),
+                        m.revision(),
+                        text(m::getDocument)));
+    }
+
+    private DeployFunction read(final DeployFunctionDecoder m) {
+        // All its texts are checked before they are read by name.
+        final int texts = m.limit();
+        List.<TextField>of(m::getTenant, m::getName, m::getCode, m::getLabels).forEach(this::text);
+        m.limit(texts);
+        return new DeployFunction(
+                RecordFields.read(FunctionSettings.class, m, this::toInt),
+                new Guard(
+                        session,
+                        m.correlationId(),
+                        m.functionId(),
+                        m.revision(),
+                        text(m::getDocument)));
+    }
+
+    private ListVersions read(final ListVersionsDecoder m) {
+        return new ListVersions(
+                session, m.correlationId(), m.cursor(), text(m::getTenant), text(m::getName));
     }
 }

@@ -13,11 +13,13 @@ import io.berth.placement.PlacementHeart;
 import io.berth.schemas.protocol.BookingUseDecoder;
 import io.berth.schemas.protocol.CancelDecoder;
 import io.berth.schemas.protocol.CancelInvocationDecoder;
+import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.ClientGoodbyeDecoder;
 import io.berth.schemas.protocol.ClientHelloDecoder;
 import io.berth.schemas.protocol.ClientResyncDecoder;
 import io.berth.schemas.protocol.CreateFunctionDecoder;
 import io.berth.schemas.protocol.DeleteFunctionDecoder;
+import io.berth.schemas.protocol.DeployFunctionDecoder;
 import io.berth.schemas.protocol.DescribeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeInvocationDecoder;
 import io.berth.schemas.protocol.DescribePolicyDecoder;
@@ -29,12 +31,14 @@ import io.berth.schemas.protocol.ListFunctionsDecoder;
 import io.berth.schemas.protocol.ListHeldCallsDecoder;
 import io.berth.schemas.protocol.ListInvocationsDecoder;
 import io.berth.schemas.protocol.ListTenantsDecoder;
+import io.berth.schemas.protocol.ListVersionsDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.schemas.protocol.QueryStatusDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
+import io.berth.schemas.protocol.ResolveRouteDecoder;
 import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.StartProblemDecoder;
 import io.berth.schemas.protocol.WorkerEventsDecoder;
@@ -101,30 +105,19 @@ final class Permissions {
                     calls
                             && length >= BODY + InvokeDecoder.BLOCK_LENGTH
                             && has(grant, heart.tenantOfFunction(as(invoke).functionId()));
-            case ResolveFunctionDecoder.TEMPLATE_ID ->
-                    calls && isSound() && has(grant, as(new ResolveFunctionDecoder()).tenant());
-            case DescribeFunctionDecoder.TEMPLATE_ID ->
-                    calls && isSound() && has(grant, as(new DescribeFunctionDecoder()).tenant());
-            case DescribeInvocationDecoder.TEMPLATE_ID ->
-                    calls
-                            && isSound()
-                            && has(
-                                    grant,
-                                    heart.tenantOfInvocation(
-                                            as(new DescribeInvocationDecoder()).invocationId()));
-            case CreateFunctionDecoder.TEMPLATE_ID ->
-                    owns && isSound() && has(grant, as(new CreateFunctionDecoder()).tenant());
-            case DeleteFunctionDecoder.TEMPLATE_ID ->
-                    owns && isSound() && has(grant, as(new DeleteFunctionDecoder()).tenant());
-            case SetBookingsDecoder.TEMPLATE_ID ->
-                    owns && isSound() && has(grant, as(new SetBookingsDecoder()).tenant());
-            case CancelInvocationDecoder.TEMPLATE_ID ->
-                    owns
-                            && isSound()
-                            && has(
-                                    grant,
-                                    heart.tenantOfInvocation(
-                                            as(new CancelInvocationDecoder()).invocationId()));
+            case ResolveFunctionDecoder.TEMPLATE_ID,
+                    DescribeFunctionDecoder.TEMPLATE_ID,
+                    DescribeInvocationDecoder.TEMPLATE_ID,
+                    ResolveRouteDecoder.TEMPLATE_ID,
+                    ListVersionsDecoder.TEMPLATE_ID ->
+                    calls && isSound() && has(grant, tenant());
+            case CreateFunctionDecoder.TEMPLATE_ID,
+                    DeleteFunctionDecoder.TEMPLATE_ID,
+                    SetBookingsDecoder.TEMPLATE_ID,
+                    CancelInvocationDecoder.TEMPLATE_ID,
+                    ChangeFunctionDecoder.TEMPLATE_ID,
+                    DeployFunctionDecoder.TEMPLATE_ID ->
+                    owns && isSound() && has(grant, tenant());
             case WorkerHelloDecoder.TEMPLATE_ID ->
                     works && isSound() && grant.name().equals(as(new WorkerHelloDecoder()).name());
             case WorkerKeysDecoder.TEMPLATE_ID,
@@ -147,6 +140,26 @@ final class Permissions {
         return tenant == null || grant.tenants().contains(tenant);
     }
 
+    /** Whose function or invocation the message is about. */
+    private String tenant() {
+        return switch (header.templateId()) {
+            case ResolveFunctionDecoder.TEMPLATE_ID -> as(new ResolveFunctionDecoder()).tenant();
+            case DescribeFunctionDecoder.TEMPLATE_ID -> as(new DescribeFunctionDecoder()).tenant();
+            case DescribeInvocationDecoder.TEMPLATE_ID ->
+                    heart.tenantOfInvocation(as(new DescribeInvocationDecoder()).invocationId());
+            case ResolveRouteDecoder.TEMPLATE_ID -> as(new ResolveRouteDecoder()).tenant();
+            case ListVersionsDecoder.TEMPLATE_ID -> as(new ListVersionsDecoder()).tenant();
+            case CreateFunctionDecoder.TEMPLATE_ID -> as(new CreateFunctionDecoder()).tenant();
+            case DeleteFunctionDecoder.TEMPLATE_ID -> as(new DeleteFunctionDecoder()).tenant();
+            case SetBookingsDecoder.TEMPLATE_ID -> as(new SetBookingsDecoder()).tenant();
+            case CancelInvocationDecoder.TEMPLATE_ID ->
+                    heart.tenantOfInvocation(as(new CancelInvocationDecoder()).invocationId());
+            case ChangeFunctionDecoder.TEMPLATE_ID -> as(new ChangeFunctionDecoder()).tenant();
+            case DeployFunctionDecoder.TEMPLATE_ID -> as(new DeployFunctionDecoder()).tenant();
+            default -> "";
+        };
+    }
+
     /** The answer that refuses the message; null: it gets none. */
     EgressMessage refusal() {
         if (length < BODY + Long.BYTES || !isSound()) {
@@ -162,7 +175,7 @@ final class Permissions {
                 rejected.reason = RejectReason.NOT_ALLOWED;
                 return rejected;
             }
-            case ResolveFunctionDecoder.TEMPLATE_ID -> {
+            case ResolveFunctionDecoder.TEMPLATE_ID, ResolveRouteDecoder.TEMPLATE_ID -> {
                 final FunctionResolved resolved = new FunctionResolved();
                 resolved.correlationId = first;
                 resolved.reason = RejectReason.NOT_ALLOWED;

@@ -10,6 +10,7 @@ import io.berth.placement.ClientRequests.Invoke;
 import io.berth.placement.ClientRequests.Release;
 import io.berth.placement.ClientRequests.ResolveFunction;
 import io.berth.placement.IngressMessage;
+import io.berth.placement.VersionMessages.ResolveRoute;
 import io.berth.placement.WorkerRequests.BookingUse;
 import io.berth.placement.WorkerRequests.StartProblem;
 import io.berth.placement.WorkerRequests.WorkerEvent;
@@ -31,6 +32,7 @@ import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
+import io.berth.schemas.protocol.ResolveRouteDecoder;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.StartProblemDecoder;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -93,6 +95,7 @@ final class RequestDecoder extends IngressDecoder {
             case BookingUseDecoder.TEMPLATE_ID -> read(of(useDecoder));
             case StartProblemDecoder.TEMPLATE_ID -> read(of(new StartProblemDecoder()));
             case HeldCallsDecoder.TEMPLATE_ID -> read(of(new HeldCallsDecoder()));
+            case ResolveRouteDecoder.TEMPLATE_ID -> read(of(new ResolveRouteDecoder()));
             default -> null;
         };
     }
@@ -149,6 +152,10 @@ final class RequestDecoder extends IngressDecoder {
     private ResolveFunction read(final ResolveFunctionDecoder m) {
         return new ResolveFunction(
                 session, m.correlationId(), text(m::getTenant), text(m::getName));
+    }
+
+    private ResolveRoute read(final ResolveRouteDecoder m) {
+        return new ResolveRoute(session, m.correlationId(), text(m::getTenant), text(m::getName));
     }
 
     // ---- workers

@@ -69,7 +69,10 @@ final class Bookings {
     }
 
     BookingMode mode(final int function) {
-        return BookingMode.get((short) state.functions.get(function, FunctionTable.BOOKING_MODE));
+        return BookingMode.get(
+                (short)
+                        state.functions.get(
+                                state.functions.baseOf(function), FunctionTable.BOOKING_MODE));
     }
 
     /** Whether the settings of the function allow bookings. */

@@ -47,8 +47,7 @@ final class ConcurrencyLimits {
             return RejectReason.TENANT_CONCURRENCY;
         }
         if (isReserved(function)) {
-            return functions.get(function, FunctionTable.IN_FLIGHT)
-                            >= functions.get(function, FunctionTable.RESERVED_CONCURRENCY)
+            return held(function) >= functions.get(function, FunctionTable.RESERVED_CONCURRENCY)
                     ? RejectReason.FUNCTION_CONCURRENCY
                     : RejectReason.NONE;
         }
@@ -72,23 +71,34 @@ final class ConcurrencyLimits {
 
     /**
      * @return slots left by the function's own reservation alone, {@link Long#MAX_VALUE} without
-     *     one; not below 0. What is less than this is for want of what other functions of the
-     *     tenant hold.
+     *     one or where versions share it; not below 0. What is less than this is for want of what
+     *     other functions of the tenant hold.
      */
     long ownGrantable(final int function) {
-        if (!isReserved(function)) {
+        if (!isReserved(function) || functions.sharesLimit(function)) {
             return Long.MAX_VALUE;
         }
         final long left =
-                functions.get(function, FunctionTable.RESERVED_CONCURRENCY)
-                        - functions.get(function, FunctionTable.IN_FLIGHT);
+                functions.get(function, FunctionTable.RESERVED_CONCURRENCY) - held(function);
         return left > 0 ? left : 0;
+    }
+
+    /** Slots held by the function and all its versions. */
+    private int held(final int function) {
+        final int base = functions.baseOf(function);
+        return functions.get(base, FunctionTable.IN_FLIGHT)
+                + functions.get(base, FunctionTable.VERSIONS_IN_FLIGHT);
+    }
+
+    private int ending(final int function) {
+        final int base = functions.baseOf(function);
+        return functions.get(base, FunctionTable.ENDING)
+                + functions.get(base, FunctionTable.VERSIONS_ENDING);
     }
 
     private long ofFunction(final int function) {
         if (isReserved(function)) {
-            return functions.get(function, FunctionTable.RESERVED_CONCURRENCY)
-                    - functions.get(function, FunctionTable.IN_FLIGHT);
+            return functions.get(function, FunctionTable.RESERVED_CONCURRENCY) - held(function);
         }
         final int tenant = functions.get(function, FunctionTable.TENANT);
         return unreservedLimit(tenant) - unreservedInFlight(tenant);
@@ -103,7 +113,7 @@ final class ConcurrencyLimits {
      */
     boolean isExceeded(final int function) {
         return isReserved(function)
-                ? ofFunction(function) + functions.get(function, FunctionTable.ENDING) < 0
+                ? ofFunction(function) + ending(function) < 0
                 : isPoolExceeded(functions.get(function, FunctionTable.TENANT));
     }
 
@@ -126,7 +136,7 @@ final class ConcurrencyLimits {
                 return functions.get(function, FunctionTable.TENANT);
             case FUNCTION_CONCURRENCY:
             case FUNCTION_DISABLED:
-                return state.functionId(function);
+                return state.functionId(functions.baseOf(function));
             default:
                 return 0;
         }
@@ -144,7 +154,7 @@ final class ConcurrencyLimits {
                 return unreservedInFlight(functions.get(function, FunctionTable.TENANT));
             case FUNCTION_CONCURRENCY:
             case FUNCTION_DISABLED:
-                return functions.get(function, FunctionTable.IN_FLIGHT);
+                return held(function);
             default:
                 return 0;
         }
@@ -199,16 +209,18 @@ final class ConcurrencyLimits {
 
     /**
      * @return whether a slot that the function has just given back can be of use to other functions
-     *     of its tenant. A slot under a reservation only helps its own function, unless the tenant
-     *     had no more slots left than wait: one that starts as many as the tenant can grant may
-     *     start one more.
+     *     of its tenant. A slot under a reservation only helps its own function and its versions,
+     *     unless the tenant had no more slots left than wait: one that starts as many as the tenant
+     *     can grant may start one more.
      */
     boolean freedForOthers(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         final long left =
                 (long) tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT)
                         - tenants.get(tenant, TenantTable.IN_FLIGHT);
-        return !isReserved(function) || left <= tenants.get(tenant, TenantTable.QUEUED);
+        return !isReserved(function)
+                || functions.sharesLimit(function)
+                || left <= tenants.get(tenant, TenantTable.QUEUED);
     }
 
     // ---- changes
@@ -217,6 +229,7 @@ final class ConcurrencyLimits {
     void changeInFlight(final int function, final int by) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         functions.add(function, FunctionTable.IN_FLIGHT, by);
+        functions.addToBase(function, FunctionTable.VERSIONS_IN_FLIGHT, by);
         tenants.add(tenant, TenantTable.IN_FLIGHT, by);
         if (isReserved(function)) {
             tenants.add(tenant, TenantTable.RESERVED_IN_FLIGHT, by);
@@ -237,20 +250,14 @@ final class ConcurrencyLimits {
     }
 
     private void countReservation(final int function, final int sign) {
-        if (isReserved(function)) {
+        if (isReserved(function) && !functions.isVersion(function)) {
             final int tenant = functions.get(function, FunctionTable.TENANT);
             tenants.add(
                     tenant,
                     TenantTable.RESERVED,
                     sign * functions.get(function, FunctionTable.RESERVED_CONCURRENCY));
-            tenants.add(
-                    tenant,
-                    TenantTable.RESERVED_IN_FLIGHT,
-                    sign * functions.get(function, FunctionTable.IN_FLIGHT));
-            tenants.add(
-                    tenant,
-                    TenantTable.UNRESERVED_ENDING,
-                    -sign * functions.get(function, FunctionTable.ENDING));
+            tenants.add(tenant, TenantTable.RESERVED_IN_FLIGHT, sign * held(function));
+            tenants.add(tenant, TenantTable.UNRESERVED_ENDING, -sign * ending(function));
         }
     }
 

@@ -33,7 +33,7 @@ final class DigestWalk {
     private final CellTable cell;
     private final RecordTable[] tables;
     private final int slotPart;
-    private final int lastPart;
+    private final int laterPart;
     private final StateDigest digest = new StateDigest();
 
     DigestWalk(final PlacementCore core) {
@@ -44,7 +44,20 @@ final class DigestWalk {
         all.add(0, cell);
         tables = all.toArray(RecordTable[]::new);
         slotPart = tables.length;
-        lastPart = slotPart + state.deadlines.kinds() - 1;
+        laterPart = slotPart + state.deadlines.kinds();
+    }
+
+    /** The tables of feature level 2 are the last parts. */
+    private int lastPart() {
+        return laterPart - 1 + (state.level.isAtLeast(2) ? state.laterTables.size() : 0);
+    }
+
+    /** Null: the part is no table. */
+    private RecordTable tableOf(final int part) {
+        if (part >= laterPart) {
+            return state.laterTables.get(part - laterPart);
+        }
+        return part < slotPart ? tables[part] : null;
     }
 
     // ---- the mark
@@ -70,6 +83,9 @@ final class DigestWalk {
 
     private long records() {
         long records = 0;
+        for (final RecordTable table : state.laterTables) {
+            records += 2L * table.highWater();
+        }
         for (final RecordTable table : tables) {
             records += 2L * table.highWater();
         }
@@ -134,15 +150,15 @@ final class DigestWalk {
         if (at >= end && taken < most) {
             taken++;
             cell.set(CellTable.MARK_AT, 0);
-            cell.set(CellTable.MARK_PART, part < lastPart ? part + 2 : NO_WALK);
+            cell.set(CellTable.MARK_PART, part < lastPart() ? part + 2 : NO_WALK);
             addEnd(part);
         }
         return taken;
     }
 
     private int sizeOf(final int part) {
-        if (part < slotPart) {
-            return tables[part].highWater();
+        if (tableOf(part) != null) {
+            return tableOf(part).highWater();
         }
         return part == slotPart ? state.clients.highWater() : deadlines(part).highWater();
     }
@@ -156,8 +172,8 @@ final class DigestWalk {
         if (part == slotPart) {
             return 1 + addSlots(at);
         }
-        if (part < slotPart) {
-            addRecord(tables[part], at);
+        if (tableOf(part) != null) {
+            addRecord(tableOf(part), at);
         } else if (deadlines(part).isLive(at)) {
             digest.add(deadlines(part).keyOf(at));
         }
@@ -190,10 +206,10 @@ final class DigestWalk {
     }
 
     private void addEnd(final int part) {
-        if (part < slotPart) {
-            digest.add(tables[part].highWater()).add(tables[part].size());
+        if (tableOf(part) != null) {
+            digest.add(tableOf(part).highWater()).add(tableOf(part).size());
         }
-        if (part < lastPart) {
+        if (part < lastPart()) {
             return;
         }
         // The cell's record changes with each step of the walk: it is taken in the last one.

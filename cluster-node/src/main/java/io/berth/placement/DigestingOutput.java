@@ -43,4 +43,9 @@ final class DigestingOutput implements PlacementOutput {
     public void startProblem(final long functionId, final int functionVersion, final String text) {
         output.startProblem(functionId, functionVersion, text);
     }
+
+    @Override
+    public void routesChanged(final long functionId) {
+        output.routesChanged(functionId);
+    }
 }

@@ -75,7 +75,34 @@ final class FunctionService {
 
     // ---- functions
 
-    boolean isValid(final PlacementCommands.FunctionSettings settings) {
+    /** Creates the function or changes it. @return NONE, or why nothing has changed. */
+    RejectReason put(final PlacementCommands.FunctionSettings settings) {
+        final int function = settings == null ? NONE : find(settings.tenant(), settings.name());
+        if (function != NONE && functions.isVersion(function)) {
+            return core.versions.put(function, settings);
+        }
+        if (!isValid(settings)) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        if (core.aliases.find(settings.tenant(), settings.name()) != NONE) {
+            return RejectReason.ALREADY_EXISTS;
+        }
+        final RejectReason room =
+                function == NONE ? roomForNew(settings.tenant()) : RejectReason.NONE;
+        final RejectReason reason =
+                room == RejectReason.NONE ? refusalOf(function, settings) : room;
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        if (function == NONE) {
+            create(tenantOrNew(settings.tenant()), settings);
+        } else if (!settings.equals(settings(function))) {
+            update(function, settings);
+        }
+        return RejectReason.NONE;
+    }
+
+    private boolean isValid(final PlacementCommands.FunctionSettings settings) {
         return settings != null
                 && Limits.isName(settings.tenant(), Limits.MAX_NAME_BYTES)
                 && Limits.isName(settings.name(), Limits.MAX_NAME_BYTES)
@@ -96,7 +123,8 @@ final class FunctionService {
      * @return why its reservation or provisioned sandboxes can't be had, else NONE. What raises
      *     nothing is taken, whatever was lowered since.
      */
-    RejectReason refusalOf(final int function, final PlacementCommands.FunctionSettings settings) {
+    private RejectReason refusalOf(
+            final int function, final PlacementCommands.FunctionSettings settings) {
         final int tenant = findTenant(settings.tenant());
         final long limit =
                 tenant == NONE
@@ -116,7 +144,8 @@ final class FunctionService {
                                 > functions.get(function, FunctionTable.PROVISIONED)
                         || settings.reservedConcurrency()
                                 != functions.get(function, FunctionTable.RESERVED_CONCURRENCY);
-        if (isRaised && settings.provisionedConcurrency() > most) {
+        final long ofVersions = function == NONE ? 0 : core.versions.provisioned(function);
+        if (isRaised && settings.provisionedConcurrency() + ofVersions > most) {
             return RejectReason.PROVISIONED_TOO_HIGH;
         }
         return state.labels.hasRoomFor(settings.labels())
@@ -137,8 +166,15 @@ final class FunctionService {
     }
 
     /** Creates the function; the tables have room. */
-    int create(final int tenant, final PlacementCommands.FunctionSettings settings) {
-        final int function = functions.allocate();
+    private int create(final int tenant, final PlacementCommands.FunctionSettings settings) {
+        return create(functions.allocate(), tenant, settings);
+    }
+
+    /** The same in a fresh record. */
+    int create(
+            final int function,
+            final int tenant,
+            final PlacementCommands.FunctionSettings settings) {
         functions.set(function, FunctionTable.TENANT, tenant);
         functions.set(function, FunctionTable.NAME, settings.name());
         functions.set(function, FunctionTable.RESERVED_CONCURRENCY, NONE_RESERVED);
@@ -164,6 +200,7 @@ final class FunctionService {
         core.recalls.poolChanged(functions.get(function, FunctionTable.TENANT));
         core.scheduler.settingsChanged(function);
         core.scheduler.tenantSlotFreed(functions.get(function, FunctionTable.TENANT));
+        core.versions.changed(function);
     }
 
     /**
@@ -187,8 +224,7 @@ final class FunctionService {
         }
     }
 
-    private boolean isSameSandbox(
-            final int function, final PlacementCommands.FunctionSettings settings) {
+    boolean isSameSandbox(final int function, final PlacementCommands.FunctionSettings settings) {
         return functions.get(function, FunctionTable.KIND) == kindOf(function, settings)
                 && functions.get(function, FunctionTable.CODE).equals(settings.code())
                 && functions.get(function, FunctionTable.MEMORY_MB) == settings.memoryMb()
@@ -212,6 +248,7 @@ final class FunctionService {
     }
 
     private void write(final int function, final PlacementCommands.FunctionSettings settings) {
+        core.versions.beforeDeployment(function);
         core.scheduler.beforeNewVersion(function);
         functions.add(function, FunctionTable.VERSION, 1);
         core.provisioned.newVersion(function);
@@ -271,6 +308,7 @@ final class FunctionService {
     }
 
     void delete(final int function) {
+        core.versions.beforeDelete(function);
         state.functionsByName.removeKey(
                 PlacementState.functionKey(
                         functions.get(function, FunctionTable.TENANT),
@@ -291,12 +329,16 @@ final class FunctionService {
                 && functions.get(function, FunctionTable.SANDBOXES) == 0
                 && functions.get(function, FunctionTable.QUEUED) == 0
                 && functions.get(function, FunctionTable.IN_FLIGHT) == 0
-                && functions.get(function, FunctionTable.EVICTIONS) == 0) {
+                && functions.get(function, FunctionTable.EVICTIONS) == 0
+                && (functions.isVersion(function) || !functions.sharesLimit(function))) {
+            final int base = functions.baseOf(function);
             core.scheduler.forget(function);
             core.provisioned.forget(function);
             core.keepAlive.forget(function);
             state.deadlines.cancel(DeadlineQueue.FUNCTION, function);
+            state.versions.forget(function);
             functions.free(function);
+            retireIfEmpty(base);
         }
     }
 

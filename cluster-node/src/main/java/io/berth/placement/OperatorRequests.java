@@ -320,7 +320,7 @@ public final class OperatorRequests {
         }
     }
 
-    private static void add(final StateDigest digest, final FunctionSettings s) {
+    static void add(final StateDigest digest, final FunctionSettings s) {
         if (s == null) {
             digest.add(-1L);
             return;

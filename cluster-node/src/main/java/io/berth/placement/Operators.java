@@ -105,25 +105,12 @@ final class Operators {
         if (isRefused(sessionId, correlationId)) {
             return;
         }
-        final FunctionService service = core.functionService;
-        if (!service.isValid(settings)) {
-            answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
-            return;
-        }
-        int function = service.find(settings.tenant(), settings.name());
-        final RejectReason room =
-                function == NONE ? service.roomForNew(settings.tenant()) : RejectReason.NONE;
-        final RejectReason reason =
-                room == RejectReason.NONE ? service.refusalOf(function, settings) : room;
+        final RejectReason reason = core.functionService.put(settings);
         if (reason != RejectReason.NONE) {
             answer(sessionId, correlationId, 0, 0, reason);
             return;
         }
-        if (function == NONE) {
-            function = service.create(service.tenantOrNew(settings.tenant()), settings);
-        } else if (!settings.equals(service.settings(function))) {
-            service.update(function, settings);
-        }
+        final int function = core.functionService.find(settings.tenant(), settings.name());
         answer(
                 sessionId,
                 correlationId,
@@ -148,9 +135,13 @@ final class Operators {
             answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
         } else if (function == NONE) {
             answer(sessionId, correlationId, 0, 0, RejectReason.UNKNOWN_FUNCTION);
+        } else if (state.functions.isVersion(function)) {
+            answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
         } else {
             state.functions.set(function, FunctionTable.BOOKING_MODE, mode.value());
-            core.recalls.endUnwanted(function);
+            for (int v = function; v != NONE; v = state.versions.nextLive(v)) {
+                core.recalls.endUnwanted(v);
+            }
             answer(
                     sessionId,
                     correlationId,
@@ -171,6 +162,10 @@ final class Operators {
         final int function = core.functionService.find(tenant, name);
         if (function == NONE) {
             answer(sessionId, correlationId, 0, 0, RejectReason.UNKNOWN_FUNCTION);
+            return;
+        }
+        if (core.aliases.leadTo(function)) {
+            answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
             return;
         }
         final long functionId = state.functionId(function);
@@ -244,7 +239,7 @@ final class Operators {
         send(page, sessionId, correlationId);
     }
 
-    private RejectReason reasonOf(final int function) {
+    RejectReason reasonOf(final int function) {
         if (!state.isInitialised()) {
             return RejectReason.NOT_INITIALISED;
         }

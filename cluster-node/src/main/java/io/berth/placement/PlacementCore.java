@@ -25,6 +25,9 @@ final class PlacementCore {
     final QueueScheduler scheduler;
     final ColdStarts starts;
     final FunctionService functionService;
+    final Versions versions = new Versions(this);
+    final Aliases aliases = new Aliases(this);
+    final VersionOperators versionOperators = new VersionOperators(this);
     final ClientSessions clientSessions;
     final RequestHandler requests;
     final WorkerSessions workerSessions;

@@ -33,4 +33,7 @@ public interface PlacementOutput {
     /** Why a sandbox of the function did not start; decides nothing. */
     default void startProblem(
             final long functionId, final int functionVersion, final String text) {}
+
+    /** An alias of the function leads elsewhere, or is gone; decides nothing. */
+    default void routesChanged(final long functionId) {}
 }

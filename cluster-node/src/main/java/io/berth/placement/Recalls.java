@@ -207,9 +207,28 @@ final class Recalls {
         final boolean isOfTenant =
                 limit == RejectReason.TENANT_CONCURRENCY
                         || limit == RejectReason.UNRESERVED_CONCURRENCY;
-        final IndexList all = isOfTenant ? open.ofTenant : open.ofFunction;
-        int booking =
-                all.first(isOfTenant ? functions.get(function, FunctionTable.TENANT) : function);
+        if (isOfTenant) {
+            return findIn(open.ofTenant, functions.get(function, FunctionTable.TENANT), limit);
+        }
+        return limit == RejectReason.FUNCTION_CONCURRENCY
+                ? findInVersions()
+                : findIn(open.ofFunction, function, limit);
+    }
+
+    /** A booking of any version holds a slot of the reservation. */
+    private int findInVersions() {
+        int oldest = NONE;
+        for (int v = functions.baseOf(function); v != NONE; v = functions.nextVersion(v)) {
+            final int booking = findIn(open.ofFunction, v, RejectReason.FUNCTION_CONCURRENCY);
+            if (booking != NONE && (oldest == NONE || isOlder(booking, oldest))) {
+                oldest = booking;
+            }
+        }
+        return oldest;
+    }
+
+    private int findIn(final IndexList all, final int owner, final RejectReason limit) {
+        int booking = all.first(owner);
         int looked = 0;
         while (booking != NONE && looked < MAX_LOOKED_AT && !isOfUse(booking, limit)) {
             looked++;

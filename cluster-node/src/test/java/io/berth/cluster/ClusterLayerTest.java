@@ -31,7 +31,13 @@ class ClusterLayerTest {
                     .importPackages("io.berth.placement", "io.berth.cluster", "io.berth.node");
 
     private static final Set<String> DECODING_SIDE =
-            Set.of("IngressAdapter", "RequestDecoder", "EntryFrame", "FieldChecks");
+            Set.of(
+                    "IngressAdapter",
+                    "RequestDecoder",
+                    "IngressDecoder",
+                    "OperatorDecoder",
+                    "EntryFrame",
+                    "FieldChecks");
 
     private static final List<String> FLOATING =
             List.of("float", "double", "java.lang.Float", "java.lang.Double");

@@ -19,6 +19,7 @@ public final class CallOutcome {
     long sequence;
     long run;
     long functionId;
+    int version;
     long invocationId;
     long token;
     long workerId;
@@ -55,6 +56,7 @@ public final class CallOutcome {
         requestSlot = -1;
         sequence = 0;
         run = 0;
+        version = 0;
         invocationId = 0;
         token = 0;
         workerId = 0;
@@ -147,6 +149,11 @@ public final class CallOutcome {
 
     public long functionId() {
         return functionId;
+    }
+
+    /** The published version that its name led to; 0: the function itself. */
+    public int version() {
+        return version;
     }
 
     /**

@@ -1,15 +1,10 @@
 package io.berth.client.protocol;
 
-import io.berth.schemas.protocol.FunctionResolvedDecoder;
-import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.ResolveFunctionEncoder;
-
 /**
- * What becomes of calls apart from their requests: names, waiting, deadlines, and the loss of the
- * client id.
+ * What becomes of calls apart from their requests: waiting, deadlines, and the loss of the client
+ * id.
  */
 final class CallQueue {
-    private static final int UNRESOLVED_FACTOR = 4;
 
     private final ClientCore core;
     private final RequestSender sender;
@@ -17,7 +12,6 @@ final class CallQueue {
     private final ResponseHandler responses;
     private final BookedRuns booked;
     private final CallHold hold;
-    private final ResolveFunctionEncoder resolve = new ResolveFunctionEncoder();
 
     CallQueue(
             final ClientCore core,
@@ -32,47 +26,6 @@ final class CallQueue {
         this.responses = responses;
         this.booked = booked;
         this.hold = hold;
-    }
-
-    void ask(final long nowNs, final FunctionNames.Entry entry) {
-        if (entry.askAtNs == Alarm.NEVER) {
-            entry.askAtNs = nowNs;
-            entry.delayNs = core.settings.resendNs();
-        }
-        pollFunction(nowNs, entry);
-    }
-
-    void onResolved(final long nowNs, final FunctionResolvedDecoder message) {
-        final FunctionNames.Entry entry = core.functions.findAsked(message.correlationId());
-        final RejectReason reason = message.reason();
-        if (entry == null || entry.askAtNs == Alarm.NEVER) {
-            core.counters.ignored++;
-        } else if (reason == RejectReason.NOT_INITIALISED || reason == RejectReason.INTERNAL) {
-            entry.askAtNs = nowNs + UNRESOLVED_FACTOR * core.settings.resendNs();
-            core.alarm.at(entry.askAtNs);
-        } else {
-            entry.askAtNs = Alarm.NEVER;
-            entry.resolved = reason == RejectReason.NONE;
-            entry.functionId = entry.resolved ? message.functionId() : 0;
-            moveResolved(nowNs, entry, reason);
-            startQueued(nowNs);
-        }
-    }
-
-    private void moveResolved(
-            final long nowNs, final FunctionNames.Entry entry, final RejectReason reason) {
-        for (int i = 0; i < core.calls.used(); i++) {
-            final Call call = core.calls.at(i);
-            if (call.state == Call.State.RESOLVING
-                    && call.request.functionHandle() == entry.handle) {
-                if (entry.resolved) {
-                    call.functionId = entry.functionId;
-                    booked.queue(nowNs, call);
-                } else {
-                    completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.of(reason));
-                }
-            }
-        }
     }
 
     /** Opens requests for waiting calls while there are free slots. */
@@ -198,12 +151,6 @@ final class CallQueue {
         core.slots.reset();
     }
 
-    void pollFunctions(final long nowNs) {
-        for (int i = 0; i < core.functions.size(); i++) {
-            pollFunction(nowNs, core.functions.find(i));
-        }
-    }
-
     void pollSlots(final long nowNs) {
         for (int i = 0; i < core.slots.granted(); i++) {
             final RequestSlot slot = core.slots.at(i);
@@ -247,25 +194,5 @@ final class CallQueue {
                     break;
             }
         }
-    }
-
-    private void pollFunction(final long nowNs, final FunctionNames.Entry entry) {
-        if (entry.askAtNs == Alarm.NEVER || !core.session.isReady()) {
-            return;
-        }
-        if (nowNs >= entry.askAtNs && askFor(entry)) {
-            core.session.asked(nowNs);
-            entry.askAtNs = nowNs + entry.delayNs;
-            entry.delayNs = Math.min(2 * entry.delayNs, core.settings.resendMaxNs());
-        }
-        core.alarm.at(entry.askAtNs);
-    }
-
-    private boolean askFor(final FunctionNames.Entry entry) {
-        resolve.wrapAndApplyHeader(core.buffer, 0, core.header)
-                .correlationId(entry.correlationId())
-                .tenant(entry.tenant)
-                .name(entry.name);
-        return core.ask(resolve.encodedLength());
     }
 }

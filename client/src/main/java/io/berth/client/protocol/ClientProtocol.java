@@ -7,6 +7,7 @@ import io.berth.schemas.protocol.ClientWelcomeDecoder;
 import io.berth.schemas.protocol.EndedDecoder;
 import io.berth.schemas.protocol.FunctionProblemDecoder;
 import io.berth.schemas.protocol.FunctionResolvedDecoder;
+import io.berth.schemas.protocol.FunctionRouteDecoder;
 import io.berth.schemas.protocol.HelloRejectedDecoder;
 import io.berth.schemas.protocol.HoldCallsDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
@@ -14,6 +15,7 @@ import io.berth.schemas.protocol.NotKnownDecoder;
 import io.berth.schemas.protocol.PlacedDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RejectedDecoder;
+import io.berth.schemas.protocol.RoutesChangedDecoder;
 import io.berth.schemas.protocol.WaitingDecoder;
 import io.berth.wire.Endpoints;
 import java.util.function.LongSupplier;
@@ -41,6 +43,7 @@ public final class ClientProtocol {
     private final ResponseHandler responses;
     private final WorkerMessages workers;
     private final CallQueue queue;
+    private final NameResolver names;
     private final HeldCallsReport heldCalls;
     private final ClientGoodbyeEncoder goodbye = new ClientGoodbyeEncoder();
     private boolean goodbyePending;
@@ -52,7 +55,6 @@ public final class ClientProtocol {
     private final EndedDecoder ended = new EndedDecoder();
     private final BookingOverDecoder bookingOver = new BookingOverDecoder();
     private final NotKnownDecoder notKnown = new NotKnownDecoder();
-    private final FunctionResolvedDecoder resolved = new FunctionResolvedDecoder();
     private final FunctionProblemDecoder problem = new FunctionProblemDecoder();
     private final HoldCallsDecoder holdCalls = new HoldCallsDecoder();
     private final ClientWelcomeDecoder welcome = new ClientWelcomeDecoder();
@@ -75,6 +77,7 @@ public final class ClientProtocol {
         responses = new ResponseHandler(core, sender, completer, acks, booked);
         workers = new WorkerMessages(responses);
         heldCalls = new HeldCallsReport(core);
+        names = new NameResolver(core, completer, booked);
         queue = new CallQueue(core, sender, completer, responses, booked, hold);
     }
 
@@ -114,7 +117,9 @@ public final class ClientProtocol {
         final FunctionNames.Entry entry = core.functions.find(request.functionHandle());
         final boolean isKnown = entry == null || entry.resolved;
         if (isKnown) {
-            call.functionId = entry == null ? call.functionId : entry.functionId;
+            if (entry != null) {
+                names.route(nowNs, entry, call);
+            }
             if (booked.begin(nowNs, call)) {
                 return callId;
             }
@@ -127,7 +132,7 @@ public final class ClientProtocol {
             booked.queue(nowNs, call);
         } else {
             core.calls.move(call, Call.State.RESOLVING);
-            queue.ask(nowNs, entry);
+            names.ask(nowNs, entry);
         }
         core.alarm.at(call.beginByNs);
         queue.startQueued(nowNs);
@@ -185,8 +190,9 @@ public final class ClientProtocol {
             if (core.session.isReady() && nowNs >= core.session.resyncAtNs) {
                 core.session.resyncAtNs = Alarm.NEVER;
                 sender.resyncAll(nowNs);
+                core.functions.forgetAliases(0);
             }
-            queue.pollFunctions(nowNs);
+            names.poll(nowNs);
             queue.pollSlots(nowNs);
             queue.pollCalls(nowNs);
             sender.sendResyncs(nowNs);
@@ -386,11 +392,11 @@ public final class ClientProtocol {
                     queue.startQueued(nowNs);
                 }
             }
-            case FunctionResolvedDecoder.TEMPLATE_ID -> {
-                resolved.wrapAndApplyHeader(buffer, offset, header);
-                if (accept(nowNs, resolved.term(), resolved.egressNumber())) {
-                    queue.onResolved(nowNs, resolved);
-                }
+            case FunctionResolvedDecoder.TEMPLATE_ID,
+                    FunctionRouteDecoder.TEMPLATE_ID,
+                    RoutesChangedDecoder.TEMPLATE_ID -> {
+                names.onMessage(nowNs, header);
+                queue.startQueued(nowNs);
             }
             case FunctionProblemDecoder.TEMPLATE_ID ->
                     responses.onFunctionProblem(problem.wrapAndApplyHeader(buffer, offset, header));
@@ -448,6 +454,7 @@ public final class ClientProtocol {
             queue.dropClientId(nowNs);
         }
         core.session.onWelcome(message);
+        core.functions.forgetAliases(0);
         core.session.resyncAtNs = Alarm.NEVER;
         if (!sameClient) {
             core.slots.reset();

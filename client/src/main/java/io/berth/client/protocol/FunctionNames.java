@@ -1,5 +1,8 @@
 package io.berth.client.protocol;
 
+import io.berth.schemas.protocol.FunctionRouteDecoder;
+import io.berth.wire.Route;
+import io.berth.wire.SplitMix;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Object2ObjectHashMap;
@@ -7,23 +10,66 @@ import org.agrona.collections.Object2ObjectHashMap;
 /** Names of functions and the ids that they resolved to; a name travels once. */
 final class FunctionNames {
     static final int FULL = -1;
+    private static final long FRESH_NS = 1_000_000_000L;
 
     /** One name. */
     static final class Entry {
         final int handle;
         final String tenant;
         final String name;
-        long functionId;
         long generation;
         int waiting;
         boolean resolved;
         long askAtNs = Alarm.NEVER;
         long delayNs;
 
+        /** The id of the function whose alias the name is; 0: it is none. */
+        long aliasOf;
+
+        /** A call from then on has an alias asked for again, in case word of a change was lost. */
+        long staleAtNs = Alarm.NEVER;
+
+        long functionId;
+        private int version;
+        private long secondFunctionId;
+        private int secondVersion;
+        private int secondWeight;
+        private long phase;
+
         Entry(final int handle, final String tenant, final String name) {
             this.handle = handle;
             this.tenant = tenant;
             this.name = name;
+        }
+
+        void take(final long nowNs, final FunctionRouteDecoder route, final Jitter jitter) {
+            if (phase == 0) {
+                phase = SplitMix.mix(jitter.upTo(Integer.MAX_VALUE));
+            }
+            aliasOf = route.aliasOf();
+            staleAtNs = aliasOf == 0 ? Alarm.NEVER : nowNs + FRESH_NS;
+            version = route.version();
+            secondFunctionId = route.secondFunctionId();
+            secondVersion = route.secondVersion();
+            secondWeight = route.secondWeight();
+        }
+
+        /**
+         * Gives the call its version. Steps of the golden ratio keep every stretch of calls close
+         * to the weights, and fall in with no rhythm of the caller.
+         */
+        void route(final Call call) {
+            boolean isSecond = false;
+            if (secondWeight > 0) {
+                phase += SplitMix.STEP;
+                isSecond = (phase >>> 32) * Route.ALL >>> 32 < secondWeight;
+            }
+            call.functionId = isSecond ? secondFunctionId : functionId;
+            call.outcome.version = isSecond ? secondVersion : version;
+        }
+
+        boolean leadsTo(final long id) {
+            return resolved && (id == functionId || id == secondFunctionId);
         }
 
         long correlationId() {
@@ -68,7 +114,9 @@ final class FunctionNames {
      */
     Entry findAsked(final long correlationId) {
         final Entry entry = find((int) (correlationId & 0xFFFF_FFFFL) - 1);
-        return entry != null && entry.correlationId() == correlationId && !entry.resolved
+        return entry != null
+                        && entry.correlationId() == correlationId
+                        && entry.askAtNs != Alarm.NEVER
                 ? entry
                 : null;
     }
@@ -83,5 +131,17 @@ final class FunctionNames {
         entry.functionId = 0;
         entry.generation = entry.generation + 1 & 0x7FFF_FFFF;
         entry.askAtNs = Alarm.NEVER;
+    }
+
+    /** The aliases of this function, for 0 of any, may lead elsewhere now. */
+    void forgetAliases(final long functionId) {
+        for (int i = 0; i < entries.size(); i++) {
+            final Entry entry = entries.get(i);
+            if (entry.resolved
+                    && entry.aliasOf != 0
+                    && (functionId == 0 || functionId == entry.aliasOf)) {
+                forget(entry);
+            }
+        }
     }
 }

@@ -516,7 +516,7 @@ final class ResponseHandler {
                 || nowNs >= call.beginByNs) {
             return false;
         }
-        if (entry.resolved && entry.functionId == call.functionId) {
+        if (entry.leadsTo(call.functionId)) {
             core.functions.forget(entry);
         }
         call.resolvedAgain = true;
@@ -524,7 +524,7 @@ final class ResponseHandler {
         call.functionId = 0;
         core.calls.move(call, Call.State.RESOLVING);
         if (entry.resolved) {
-            call.functionId = entry.functionId;
+            entry.route(call);
             booked.queue(nowNs, call);
         } else if (entry.askAtNs == Alarm.NEVER) {
             entry.askAtNs = nowNs;

@@ -34,4 +34,9 @@ public final class ClusterTime {
     public void firstOfTerm(final long timestampNs) {
         cell.set(CellTable.LAST_TIMESTAMP_NS, timestampNs);
     }
+
+    /** The leader's clock at the current entry, since 1970: to be shown, never to decide by. */
+    public long timestampNs() {
+        return cell.get(CellTable.LAST_TIMESTAMP_NS);
+    }
 }

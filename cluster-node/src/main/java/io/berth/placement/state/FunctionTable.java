@@ -252,12 +252,58 @@ public final class FunctionTable extends RecordTable {
     /** Bookings that are not open any more: no further run begins in their slots. */
     public static final IntColumn ENDING = ROW.bits(21);
 
+    /** Its record of {@link DeploymentTable}; none where it is unchanged since feature level 1. */
+    static final IntColumn DEPLOYMENT = ROW.index();
+
+    /** Of a published version: its function. */
+    static final IntColumn BASE = ROW.index();
+
+    /** Sum of {@link #IN_FLIGHT} over its published versions. */
+    public static final IntColumn VERSIONS_IN_FLIGHT = ROW.bits(21);
+
+    /** Sum of {@link #ENDING} over its published versions. */
+    public static final IntColumn VERSIONS_ENDING = ROW.bits(21);
+
+    static final IntColumn VERSION_HEAD = ROW.index();
+    static final IntColumn VERSION_TAIL = ROW.index();
+    static final IntColumn VERSION_PREVIOUS = ROW.index();
+    static final IntColumn VERSION_NEXT = ROW.index();
+    static final IntColumn ALIAS_HEAD = ROW.index();
+    static final IntColumn ALIAS_TAIL = ROW.index();
+
     FunctionTable() {
         super(ROW);
     }
 
-    /** Whether the function has slots of its own; a deleted one has none. */
+    /** Whether the function has slots of its own, with its versions; a deleted one has none. */
     public boolean isReserved(final int function) {
-        return get(function, DELETED) == 0 && get(function, RESERVED_CONCURRENCY) != NONE_RESERVED;
+        final int base = baseOf(function);
+        return get(base, DELETED) == 0 && get(base, RESERVED_CONCURRENCY) != NONE_RESERVED;
+    }
+
+    /** The function whose published version this is, else the function itself. */
+    public int baseOf(final int function) {
+        return isVersion(function) ? get(function, BASE) : function;
+    }
+
+    public boolean isVersion(final int function) {
+        return get(function, BASE) != NONE;
+    }
+
+    /** Whether it is a published version or has any: then others count against its reservation. */
+    public boolean sharesLimit(final int function) {
+        return isVersion(function) || get(function, VERSION_HEAD) != NONE;
+    }
+
+    /** After a function come its versions, the oldest first, deleted ones too; then -1. */
+    public int nextVersion(final int function) {
+        return get(function, isVersion(function) ? VERSION_NEXT : VERSION_HEAD);
+    }
+
+    /** Adds to a sum over the versions of a function, if this is one of them. */
+    public void addToBase(final int function, final IntColumn sum, final int more) {
+        if (isVersion(function)) {
+            add(get(function, BASE), sum, more);
+        }
     }
 }

@@ -13,7 +13,7 @@ final class IndexRebuilder {
      * @return whether the records fit together.
      */
     static boolean rebuild(final PlacementState state) {
-        if (!areLabelsKnown(state)) {
+        if (!areLabelsKnown(state) || !state.versions.rebuild()) {
             return false;
         }
         rebuildNames(state);

@@ -70,6 +70,7 @@ public final class OpenBookings {
     /** Those that are granted and not open. */
     private void endingChanged(final int function, final int by) {
         functions.add(function, FunctionTable.ENDING, by);
+        functions.addToBase(function, FunctionTable.VERSIONS_ENDING, by);
         if (!functions.isReserved(function)) {
             tenants.add(
                     functions.get(function, FunctionTable.TENANT),

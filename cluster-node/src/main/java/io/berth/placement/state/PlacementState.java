@@ -32,6 +32,11 @@ public final class PlacementState {
     public final InvocationTable invocations = new InvocationTable();
     public final CommandTable commands = new CommandTable();
     public final HistogramTable histograms = new HistogramTable();
+    public final DeploymentTable deployments = new DeploymentTable();
+    public final AliasTable aliases = new AliasTable();
+
+    /** Tables that are empty, and in no digest, below feature level 2. */
+    public final List<RecordTable> laterTables = List.of(deployments, aliases);
 
     /** Those whose records come and go, in the order of digests and snapshots. */
     public final List<RecordTable> tables =
@@ -81,6 +86,7 @@ public final class PlacementState {
     public final CapacityWaiters capacityWaiters = new CapacityWaiters(this);
     public final TenantQueue tenantQueue = new TenantQueue(this);
     public final OpenBookings openBookings = new OpenBookings(this);
+    public final VersionIndex versions = new VersionIndex(this);
     public final IndexList workerSandboxes =
             new IndexList(
                     workers,
@@ -204,6 +210,8 @@ public final class PlacementState {
         tenants.bound(newSettings.maxTenants());
         functions.bound(newSettings.maxFunctions());
         histograms.bound(newSettings.maxFunctions());
+        deployments.bound(newSettings.maxFunctions());
+        aliases.bound(newSettings.maxFunctions());
         workers.bound(newSettings.maxWorkers());
         sandboxes.bound(newSettings.maxSandboxes());
         clients.bound(newSettings.maxClients());

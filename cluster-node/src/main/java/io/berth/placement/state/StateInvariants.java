@@ -79,6 +79,7 @@ public final class StateInvariants {
         checkSandboxes();
         checkFunctions();
         checkTenants();
+        state.versions.check();
         new WorkerInvariants(state).check();
         checkInvocations();
         checkClients();
@@ -315,10 +316,11 @@ public final class StateInvariants {
                 final int tenant = functions.get(f, FunctionTable.TENANT);
                 inFlight[tenant] += functions.get(f, FunctionTable.IN_FLIGHT);
                 queued[tenant] += functions.get(f, FunctionTable.QUEUED);
-                if (functions.get(f, FunctionTable.DELETED) == 0
-                        && functions.get(f, FunctionTable.RESERVED_CONCURRENCY)
-                                != FunctionTable.NONE_RESERVED) {
-                    reserved[tenant] += functions.get(f, FunctionTable.RESERVED_CONCURRENCY);
+                if (functions.isReserved(f)) {
+                    reserved[tenant] +=
+                            functions.isVersion(f)
+                                    ? 0
+                                    : functions.get(f, FunctionTable.RESERVED_CONCURRENCY);
                     reservedInFlight[tenant] += functions.get(f, FunctionTable.IN_FLIGHT);
                 }
                 checkScaleUp(f);

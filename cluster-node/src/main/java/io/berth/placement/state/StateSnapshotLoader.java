@@ -251,6 +251,11 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
                 return table;
             }
         }
+        for (final RecordTable table : state.laterTables) {
+            if (table.format().templateId() == templateId) {
+                return table;
+            }
+        }
         throw refused("template " + templateId + " is of no table");
     }
 

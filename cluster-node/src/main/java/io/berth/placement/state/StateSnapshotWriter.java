@@ -65,6 +65,7 @@ public final class StateSnapshotWriter {
         write(state.commands);
         write(state.requestSlots);
         state.tables.forEach(this::writeFree);
+        state.laterTables.forEach(this::writeFree);
         writeDeadlines();
         writePolicy();
         write(state.histograms);
@@ -72,6 +73,7 @@ public final class StateSnapshotWriter {
             writeLevel();
             state.tables.forEach(this::writeLater);
             writeLater(state.cell);
+            state.laterTables.forEach(this::write);
         }
         writeEnd();
     }

@@ -7,6 +7,7 @@ import io.berth.schemas.protocol.InvocationPageDecoder;
 import io.berth.schemas.protocol.PolicyReplyDecoder;
 import io.berth.schemas.protocol.StatusReplyDecoder;
 import io.berth.schemas.protocol.TenantPageDecoder;
+import io.berth.schemas.protocol.VersionPageDecoder;
 import io.berth.schemas.protocol.WorkerPageDecoder;
 import org.agrona.DirectBuffer;
 
@@ -21,6 +22,7 @@ public final class ClientAdapters {
         TenantPageDecoder.TEMPLATE_ID,
         InvocationPageDecoder.TEMPLATE_ID,
         PolicyReplyDecoder.TEMPLATE_ID,
+        VersionPageDecoder.TEMPLATE_ID,
     };
 
     private ClientAdapters() {}

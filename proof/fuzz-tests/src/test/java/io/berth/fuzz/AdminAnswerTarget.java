@@ -6,7 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** One answer of any bytes to an operator, read as each answer that he may wait for. */
 public final class AdminAnswerTarget {
-    private static final int READERS = 8;
+    private static final int READERS = 9;
     private static final int CORRELATION_OFFSET = 24;
 
     private AdminAnswerTarget() {}

@@ -57,7 +57,11 @@ final class MessageCatalog {
                     "resumed",
                     "unreservedFloor",
                     "settleNs",
-                    "ignoreShown"
+                    "ignoreShown",
+                    "revision",
+                    "secondVersion",
+                    "secondWeight",
+                    "provisioned"
                 }) {
             VALUES.put(zero, 0L);
         }
@@ -99,6 +103,7 @@ final class MessageCatalog {
         TEXTS.put("endpoint", "127.0.0.1:4000");
         TEXTS.put("labels", "");
         TEXTS.put("code", "");
+        TEXTS.put("document", "");
         TEXTS.put("tenant", "t");
         TEXTS.put("worker", "w");
     }

@@ -13,7 +13,8 @@ class RolesTest {
             "PeerVersion ClientHello ClientResync ClientGoodbye Invoke Cancel Release HeldCalls"
                     + " ListFunctions ListTenants ListInvocations ListHeldCalls QueryStatus"
                     + " DescribePolicy DescribeInvocation Explain";
-    private static final String OF_CALLERS = OF_ANY_TENANT + " ResolveFunction DescribeFunction";
+    private static final String OF_CALLERS =
+            OF_ANY_TENANT + " ResolveFunction DescribeFunction ResolveRoute ListVersions";
     private static final String OF_ANY_WORKER =
             "PeerVersion WorkerKeys WorkerPulse WorkerEvents WorkerResync WorkerReport"
                     + " WorkerGoodbye BookingUse StartProblem";
@@ -40,7 +41,9 @@ class RolesTest {
     @Test
     void shouldLetAnOwnerAlsoChangeTheirFunctions() {
         assertPass(
-                OF_CALLERS + " CreateFunction DeleteFunction SetBookings CancelInvocation",
+                OF_CALLERS
+                        + " CreateFunction DeleteFunction SetBookings CancelInvocation"
+                        + " ChangeFunction DeployFunction",
                 AccessTarget.OWNER,
                 "t");
         assertPass(OF_ANY_TENANT + " CancelInvocation", AccessTarget.OWNER, "other");

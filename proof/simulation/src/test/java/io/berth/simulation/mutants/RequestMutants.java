@@ -79,7 +79,7 @@ final class RequestMutants {
                             "skips the reservation of a function",
                             "limits",
                             "ConcurrencyLimits",
-                            "return functions.get(function, FunctionTable.IN_FLIGHT) >= "
+                            "return held(function) >= "
                                     + "functions.get(function, "
                                     + "FunctionTable.RESERVED_CONCURRENCY) ? "
                                     + "RejectReason.FUNCTION_CONCURRENCY : RejectReason.NONE;",

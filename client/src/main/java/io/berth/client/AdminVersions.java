@@ -1,0 +1,175 @@
+package io.berth.client;
+
+import io.berth.schemas.protocol.ChangeFunctionEncoder;
+import io.berth.schemas.protocol.DeployFunctionEncoder;
+import io.berth.schemas.protocol.FunctionAction;
+import io.berth.schemas.protocol.ListVersionsEncoder;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.VersionPageDecoder;
+import io.berth.wire.NameText;
+import io.berth.wire.Qualifier;
+import io.berth.wire.RecordFields;
+import io.berth.wire.Route;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Published versions and aliases, through an {@link AdminClient} and on its thread. Each change is
+ * made for what {@link #read} has returned. Where the function has changed since, nothing is done
+ * and the reply says ALREADY_EXISTS: read again.
+ */
+public final class AdminVersions {
+    private static final int MAX_READS = 100;
+
+    record Page(
+            RejectReason reason,
+            long functionId,
+            long revision,
+            long nextCursor,
+            int nextVersion,
+            String formerCode,
+            String document,
+            List<Qualifier> items) {}
+
+    private final AdminClient client;
+    private final AdminQuestions questions;
+
+    AdminVersions(final AdminClient client, final AdminQuestions questions) {
+        this.client = client;
+        this.questions = questions;
+    }
+
+    /** Throws an {@link AdminException} below feature level 2, and for the name of a version. */
+    public FunctionVersions read(final String tenant, final String name) {
+        AdminNames.checkName("tenant", tenant);
+        AdminNames.checkFunction(name);
+        if (!client.knowsBookings()) {
+            throw new AdminException("versions need feature level 2: see berth cluster status");
+        }
+        for (int i = 0; i < MAX_READS; i++) {
+            final Page first = page(tenant, name, 0);
+            final List<Qualifier> all = new ArrayList<>(first.items);
+            Page last = first;
+            while (last.nextCursor == all.size() && !last.items.isEmpty()) {
+                last = page(tenant, name, last.nextCursor);
+                all.addAll(last.items);
+            }
+            if (last.functionId == first.functionId && last.revision == first.revision) {
+                return new FunctionVersions(
+                        tenant,
+                        name,
+                        last.functionId,
+                        last.revision,
+                        last.nextVersion,
+                        List.copyOf(all),
+                        last.formerCode,
+                        last.document);
+            }
+        }
+        throw new AdminException("list versions: the function changes faster than it can be read");
+    }
+
+    /**
+     * Makes a version of what the function runs, unless its newest one runs the same. The reply has
+     * its number. TOO_MANY_FUNCTIONS: the function or the cell has no room for another.
+     */
+    public AdminReply publish(final FunctionVersions read) {
+        return change(read, FunctionAction.PUBLISH, "", Route.to(0), 0);
+    }
+
+    /** Makes an alias, or points it elsewhere. */
+    public AdminReply setAlias(final FunctionVersions read, final String alias, final Route route) {
+        if (!Qualifier.isAlias(alias)) {
+            throw new IllegalArgumentException(
+                    "an alias is 1 to 128 letters, digits, '-' and '_', and no number: " + alias);
+        }
+        return change(read, FunctionAction.SET_ALIAS, alias, route, 0);
+    }
+
+    /** Keeps so many sandboxes started for a version, or for the versions of an alias. */
+    public AdminReply provision(
+            final FunctionVersions read, final Qualifier of, final int sandboxes) {
+        return change(read, FunctionAction.PROVISION, of, sandboxes);
+    }
+
+    /**
+     * An alias goes back to the version that last had all its calls, and {@code $LATEST} to what it
+     * ran before. Given a version, the function runs what that runs.
+     */
+    public AdminReply rollBack(final FunctionVersions read, final Qualifier what) {
+        return change(read, FunctionAction.ROLL_BACK, what, 0);
+    }
+
+    /** Deletes an alias, or a version that no alias names. */
+    public AdminReply delete(final FunctionVersions read, final Qualifier what) {
+        return change(read, FunctionAction.DELETE, what, 0);
+    }
+
+    /** Sets the document, and nothing else. */
+    public AdminReply setDocument(final FunctionVersions read) {
+        return change(read, FunctionAction.DOCUMENT, "", Route.to(0), 0);
+    }
+
+    /** As {@link AdminClient#createFunction}. */
+    public AdminReply deploy(final FunctionVersions read, final FunctionSettings settings) {
+        AdminNames.checkNewName(
+                "function", settings.name(), NameText.fault(settings.name()), read::exists);
+        return questions.command(
+                "deploy function",
+                RecordFields.write(settings, questions.begin(new DeployFunctionEncoder()))
+                        .functionId(read.functionId())
+                        .revision(read.revision())
+                        .document(read.document()));
+    }
+
+    private AdminReply change(
+            final FunctionVersions read,
+            final FunctionAction action,
+            final Qualifier what,
+            final int provisioned) {
+        return change(read, action, what.isAlias() ? what.name() : "", what.route(), provisioned);
+    }
+
+    private AdminReply change(
+            final FunctionVersions read,
+            final FunctionAction action,
+            final String alias,
+            final Route route,
+            final int provisioned) {
+        return questions.command(
+                "change function",
+                RecordFields.write(route, questions.begin(new ChangeFunctionEncoder()))
+                        .functionId(read.functionId())
+                        .revision(read.revision())
+                        .provisioned(provisioned)
+                        .action(action)
+                        .tenant(read.tenant())
+                        .name(read.name())
+                        .alias(alias)
+                        .document(read.document()));
+    }
+
+    private Page page(final String tenant, final String name, final long cursor) {
+        final Page page =
+                questions.info(
+                        "list versions",
+                        questions
+                                .begin(new ListVersionsEncoder())
+                                .cursor(cursor)
+                                .tenant(tenant)
+                                .name(name),
+                        VersionPageDecoder.TEMPLATE_ID);
+        return switch (page.reason) {
+            case NONE, UNKNOWN_FUNCTION -> page;
+            case INVALID_ARGUMENT ->
+                    throw new AdminException(name + " is a version: name its function");
+            default -> throw new AdminException("list versions: refused, " + page.reason);
+        };
+    }
+
+    static Page pageOf(final VersionPageDecoder page) {
+        final List<Qualifier> items = new ArrayList<>();
+        page.qualifiers().forEach(one -> items.add(RecordFields.read(Qualifier.class, one)));
+        return RecordFields.read(Page.class, page, items);
+    }
+}

@@ -1,0 +1,279 @@
+package io.berth.placement;
+
+import static io.berth.placement.state.RecordTable.NONE;
+
+import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.state.DeploymentTable;
+import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.Limits;
+import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.VersionIndex;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.Qualifier;
+
+/**
+ * Published versions, and the way back to what a function ran before. A version is a function of
+ * its own, NAME:N. What it runs never changes, and its limits follow those of NAME.
+ */
+final class Versions {
+    private final PlacementCore core;
+    private final PlacementState state;
+    private final VersionIndex index;
+    private final FunctionTable functions;
+    private final DeploymentTable deployments;
+
+    Versions(final PlacementCore core) {
+        this.core = core;
+        state = core.state;
+        index = state.versions;
+        functions = state.functions;
+        deployments = state.deployments;
+    }
+
+    /** The function is about to run something else. */
+    void beforeDeployment(final int function) {
+        if (!state.level.isAtLeast(2)) {
+            return;
+        }
+        final int row = index.deployment(function);
+        deployments.set(row, DeploymentTable.CHANGED_AT_NS, state.time.timestampNs());
+        deployments.set(
+                row, DeploymentTable.FORMER_KIND, functions.get(function, FunctionTable.KIND));
+        deployments.set(
+                row, DeploymentTable.FORMER_CODE, functions.get(function, FunctionTable.CODE));
+        deployments.set(
+                row,
+                DeploymentTable.FORMER_MEMORY_MB,
+                functions.get(function, FunctionTable.MEMORY_MB));
+        deployments.set(
+                row,
+                DeploymentTable.FORMER_TIMEOUT_NS,
+                functions.get(function, FunctionTable.TIMEOUT_NS));
+        deployments.set(
+                row,
+                DeploymentTable.FORMER_START_UP_NS,
+                functions.get(function, FunctionTable.EXPECTED_START_UP_NS));
+        deployments.set(
+                row, DeploymentTable.FORMER_LABELS, functions.get(function, FunctionTable.LABELS));
+    }
+
+    /** Settings or aliases of the function are others: its versions follow. */
+    void changed(final int base) {
+        if (!state.level.isAtLeast(2) || functions.isVersion(base)) {
+            return;
+        }
+        revise(base);
+        for (int v = index.nextLive(base); v != NONE; v = index.nextLive(v)) {
+            final int provisioned =
+                    ownProvisioned(v) + core.aliases.provisioned(base, index.number(v));
+            final FunctionSettings now = core.functionService.settings(v);
+            final FunctionSettings wanted = withLimitsOf(base, now, now.name(), provisioned);
+            if (!wanted.equals(now)) {
+                core.functionService.update(v, wanted);
+            }
+        }
+    }
+
+    private void revise(final int base) {
+        deployments.add(index.deployment(base), DeploymentTable.REVISION, 1);
+    }
+
+    private FunctionSettings withLimitsOf(
+            final int base,
+            final FunctionSettings sandbox,
+            final String name,
+            final int provisioned) {
+        return new FunctionSettings(
+                sandbox.tenant(),
+                name,
+                sandbox.kind(),
+                sandbox.code(),
+                sandbox.timeoutNs(),
+                functions.get(base, FunctionTable.KEEP_ALIVE_NS),
+                sandbox.expectedStartUpNs(),
+                sandbox.memoryMb(),
+                functions.get(base, FunctionTable.RESERVED_CONCURRENCY),
+                functions.get(base, FunctionTable.MAX_QUEUED),
+                provisioned,
+                functions.get(base, FunctionTable.SCALE_UP_SIZE),
+                sandbox.labels());
+    }
+
+    // ---- publish, delete
+
+    RejectReason publish(final int base) {
+        final FunctionSettings settings = core.functionService.settings(base);
+        final int newest = index.newest(base);
+        if (newest != base && core.functionService.isSameSandbox(newest, settings)) {
+            return RejectReason.NONE;
+        }
+        int versions = 0;
+        for (int v = functions.nextVersion(base); v != NONE; v = functions.nextVersion(v)) {
+            versions++;
+        }
+        final int number = nextNumber(base);
+        if (versions >= Qualifier.MAX_VERSIONS || functions.isFull() || number == 0) {
+            return RejectReason.TOO_MANY_FUNCTIONS;
+        }
+        final int version = functions.allocate();
+        index.addVersion(base, version, number);
+        core.functionService.create(
+                version,
+                functions.get(base, FunctionTable.TENANT),
+                withLimitsOf(base, settings, settings.name() + ':' + number, 0));
+        // From here on what waits for its reservation may get a slot from another record.
+        core.scheduler.mark(base);
+        return RejectReason.NONE;
+    }
+
+    /** Passes over numbers whose names are those of ordinary functions; 0: none was found. */
+    int nextNumber(final int base) {
+        int number = deployments.get(index.deployment(base), DeploymentTable.NUMBER);
+        for (int i = 0; i < Qualifier.MAX_VERSIONS && number < Integer.MAX_VALUE; i++) {
+            number++;
+            if (!isNameTaken(base, Qualifier.nameOf(number))) {
+                return number;
+            }
+        }
+        return 0;
+    }
+
+    boolean isNameTaken(final int base, final String qualifier) {
+        final String name = functions.get(base, FunctionTable.NAME) + ':' + qualifier;
+        return state.functionsByName.getValue(
+                        PlacementState.functionKey(functions.get(base, FunctionTable.TENANT), name))
+                != NONE;
+    }
+
+    RejectReason delete(final int version) {
+        if (!functions.isVersion(version) || core.aliases.leadTo(version)) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        core.functionService.delete(version);
+        return RejectReason.NONE;
+    }
+
+    /** A function takes its aliases and versions with it. */
+    void beforeDelete(final int function) {
+        if (functions.isVersion(function)) {
+            revise(functions.baseOf(function));
+            return;
+        }
+        while (!index.aliasesOf.isEmpty(function)) {
+            core.aliases.delete(index.aliasesOf.first(function));
+        }
+        int version = index.nextLive(function);
+        while (version != NONE) {
+            final int next = index.nextLive(version);
+            core.functionService.delete(version);
+            version = next;
+        }
+    }
+
+    // ---- the way back
+
+    boolean hasFormer(final int function) {
+        return deployments.get(index.deployment(function), DeploymentTable.FORMER_KIND)
+                != SandboxKind.NONE.value();
+    }
+
+    /** Deploys what a version runs; given the function itself, what that ran before. */
+    RejectReason rollBack(final int to) {
+        final int base = functions.baseOf(to);
+        if (to == base && !hasFormer(base)) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        final FunctionSettings now = core.functionService.settings(base);
+        core.functionService.update(
+                base,
+                to == base
+                        ? former(index.deployment(base), now)
+                        : withLimitsOf(
+                                base,
+                                core.functionService.settings(to),
+                                now.name(),
+                                now.provisionedConcurrency()));
+        return RejectReason.NONE;
+    }
+
+    private FunctionSettings former(final int row, final FunctionSettings now) {
+        return new FunctionSettings(
+                now.tenant(),
+                now.name(),
+                SandboxKind.get((short) deployments.get(row, DeploymentTable.FORMER_KIND)),
+                deployments.get(row, DeploymentTable.FORMER_CODE),
+                deployments.get(row, DeploymentTable.FORMER_TIMEOUT_NS),
+                now.keepAliveNs(),
+                deployments.get(row, DeploymentTable.FORMER_START_UP_NS),
+                deployments.get(row, DeploymentTable.FORMER_MEMORY_MB),
+                now.reservedConcurrency(),
+                now.maxQueued(),
+                now.provisionedConcurrency(),
+                now.scaleUpSize(),
+                state.labels.text(deployments.get(row, DeploymentTable.FORMER_LABELS)));
+    }
+
+    // ---- provisioned sandboxes
+
+    /** Of the settings of a version only its provisioned sandboxes can be changed. */
+    RejectReason put(final int version, final FunctionSettings settings) {
+        final int base = functions.baseOf(version);
+        final int sandboxes = settings.provisionedConcurrency();
+        if (!settings.equals(
+                withLimitsOf(
+                        base,
+                        core.functionService.settings(version),
+                        settings.name(),
+                        sandboxes))) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        final RejectReason reason = provision(version, sandboxes);
+        if (reason == RejectReason.NONE) {
+            changed(base);
+        }
+        return reason;
+    }
+
+    RejectReason provision(final int version, final int sandboxes) {
+        final RejectReason reason =
+                functions.isVersion(version)
+                        ? refusalOf(functions.baseOf(version), ownProvisioned(version), sandboxes)
+                        : RejectReason.INVALID_ARGUMENT;
+        if (reason == RejectReason.NONE) {
+            deployments.set(index.deployment(version), DeploymentTable.PROVISIONED, sandboxes);
+        }
+        return reason;
+    }
+
+    /** All of a function together keep no more sandboxes started than calls may be in flight. */
+    RejectReason refusalOf(final int base, final int before, final int wanted) {
+        if (!Limits.isIn(wanted, 0, Limits.MAX_SCALE_UP)) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        final long most =
+                functions.isReserved(base)
+                        ? core.limits.reservation(base)
+                        : core.limits.allowed(base, RejectReason.TENANT_CONCURRENCY);
+        final long all = ownProvisioned(base) + provisioned(base) - before + wanted;
+        return wanted > before && (all > most || all > Limits.MAX_SCALE_UP)
+                ? RejectReason.PROVISIONED_TOO_HIGH
+                : RejectReason.NONE;
+    }
+
+    /** Without those that aliases bring. */
+    int ownProvisioned(final int function) {
+        return functions.isVersion(function)
+                ? deployments.get(index.deployment(function), DeploymentTable.PROVISIONED)
+                : functions.get(function, FunctionTable.PROVISIONED);
+    }
+
+    /** Sum over the versions of the function. */
+    long provisioned(final int base) {
+        long sum = 0;
+        for (int v = index.nextLive(base); v != NONE; v = index.nextLive(v)) {
+            sum += functions.get(v, FunctionTable.PROVISIONED);
+        }
+        return sum;
+    }
+}
