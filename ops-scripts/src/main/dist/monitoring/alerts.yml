@@ -9,7 +9,7 @@ groups:
         annotations:
           summary: "No node leads, so nothing is placed. Start the nodes that are down."
       - alert: BerthProcessDown
-        expr: up{job=~"berth-node|berth-worker"} == 0
+        expr: up{job=~"berth-node|berth-worker|berth-front-end"} == 0
         for: 2m
         labels: {severity: warning}
         annotations:

@@ -14,6 +14,9 @@ import java.util.concurrent.locks.LockSupport;
  * codes: 0 after a graceful stop, 1 unexpected, 2 configuration, 3 port in use.
  */
 public final class BerthFrontEnd {
+    /** What its log says, before its URL, once it has its port. */
+    public static final String LISTENS = "listens at ";
+
     private static final int UNEXPECTED = 1;
     private static final int USAGE = 2;
     private static final int IN_USE = 3;
@@ -58,7 +61,7 @@ public final class BerthFrontEnd {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> end(frontEnd, log), "berth-front-shutdown"));
         log.accept(
-                "listens at "
+                LISTENS
                         + settings.url()
                         + (settings.accessKeys() == null ? ", without access keys" : ""));
         while (frontEnd.whyNotLive() == null || isEnding) {

@@ -7,6 +7,7 @@ import io.berth.ops.command.ClusterCommand;
 import io.berth.ops.command.DoctorCommand;
 import io.berth.ops.command.DurationConverter;
 import io.berth.ops.command.ExplainCommand;
+import io.berth.ops.command.FrontEndCommand;
 import io.berth.ops.command.FunctionsCommand;
 import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.InvocationsCommand;
@@ -61,6 +62,7 @@ import picocli.CommandLine.ParameterException;
     TopCommand.class,
     NodeCommand.class,
     WorkerCommand.class,
+    FrontEndCommand.class,
     DoctorCommand.class,
     HelpCommand.class
 })
@@ -82,6 +84,7 @@ public final class BerthCommand {
                     "top",
                     "node",
                     "worker",
+                    "front-end",
                     "soak",
                     "replay",
                     "failover",

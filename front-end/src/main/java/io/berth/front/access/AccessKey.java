@@ -7,7 +7,7 @@ import java.util.HexFormat;
 /** What a client of Lambda's API signs with, and the tenant that it names. */
 public record AccessKey(String id, String tenant, String secret) {
     /** A new one, of the lengths that AWS has. */
-    public static AccessKey random(final String tenant) {
+    static AccessKey random(final String tenant) {
         final byte[] bytes = new byte[28];
         new SecureRandom().nextBytes(bytes);
         return new AccessKey(

@@ -2,11 +2,16 @@ package io.berth.front.access;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.SettingsFile;
+import io.berth.config.TextFile;
 import io.berth.wire.NameText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +34,47 @@ public final class AccessKeys {
     public AccessKeys(final Path file) {
         this.file = file;
         keys = read();
+    }
+
+    /** The same; a file that is missing is made, without keys and for its owner alone. */
+    public static AccessKeys loadOrMake(final Path file) throws IOException {
+        if (!Files.exists(file)) {
+            Files.createFile(
+                    file,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(file, "# Access keys of Berth's front ends: ID = TENANT/SECRET\n");
+        }
+        return new AccessKeys(file);
+    }
+
+    /** Makes a key and adds it to the file, which a running front end sees whole or not at all. */
+    public synchronized AccessKey add(final String tenant) throws IOException {
+        if (NameText.tenantFault(tenant) != null || tenant.contains("\"")) {
+            throw bad(
+                    "a tenant's name there has no '/', no quotes, nothing invisible and no blanks around it");
+        }
+        final AccessKey key = AccessKey.random(tenant);
+        final String value = tenant.replace("\\", "\\\\") + '/' + key.secret();
+        final List<String> lines = new ArrayList<>(TextFile.lines(file, 1 << 20));
+        lines.add(key.id() + " = " + (ID.matcher(tenant).matches() ? value : '"' + value + '"'));
+        final Path target = file.toRealPath();
+        final Path draft =
+                Files.copy(
+                        target,
+                        target.resolveSibling(key.id() + ".new"),
+                        StandardCopyOption.COPY_ATTRIBUTES);
+        try {
+            Files.move(Files.write(draft, lines), target, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        keys = read();
+        return key;
+    }
+
+    public Path file() {
+        return file;
     }
 
     /** Null where there is none. */
@@ -86,7 +132,7 @@ public final class AccessKeys {
                         throw bad("an ID must stand once (" + twice + ")");
                     });
         } catch (final NoSuchFileException ex) {
-            throw bad("there is no such file; 'berth front-end add-key' makes it");
+            throw bad("there is no such file; 'berth front-end init' makes it");
         } catch (final CharacterCodingException ex) {
             throw bad("it is no text in UTF-8");
         } catch (final IOException ex) {

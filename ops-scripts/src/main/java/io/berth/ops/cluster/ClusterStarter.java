@@ -49,15 +49,18 @@ public final class ClusterStarter {
             beforeWorkers.accept(cell);
         }
         startWorkers(Duration.ZERO);
+        cluster.frontEnds().awaitReady();
         return leader;
     }
 
     /**
-     * Starts the workers that do not run and waits until all are registered.
+     * Starts the front ends and workers that do not run, and waits until all workers are
+     * registered.
      *
      * @param held the cell lets none in for so long.
      */
     public void startWorkers(final Duration held) {
+        startFrontEnds();
         if (!cluster.workers().isEmpty()) {
             progress.accept(missing(cluster.workers(), "workers"));
             cluster.startWorkers();
@@ -66,6 +69,15 @@ public final class ClusterStarter {
             }
             progress.accept("all workers are registered");
         }
+    }
+
+    private void startFrontEnds() {
+        final LocalFrontEnds frontEnds = cluster.frontEnds();
+        if (frontEnds.processes().isEmpty()) {
+            return;
+        }
+        progress.accept(missing(frontEnds.processes(), "front ends"));
+        frontEnds.start();
     }
 
     /** What is to be started: {@code starting 3 nodes}, or {@code starting node-1}. */

@@ -1,5 +1,6 @@
 package io.berth.ops.cluster;
 
+import io.berth.front.BerthFrontEnd;
 import io.berth.node.LocalControl;
 import io.berth.node.NodeControl;
 import io.berth.ops.Await;
@@ -53,6 +54,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     private final ClusterDescription description;
     private final List<LocalProcess> nodes;
     private final List<LocalProcess> workers;
+    private final LocalFrontEnds frontEnds;
     private final List<LocalProcess> clients = new CopyOnWriteArrayList<>();
     private final ProcessPlaces places;
     private final boolean temporary;
@@ -88,6 +90,17 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                         context.workerJvmOptions(),
                         context.workerMain(),
                         "worker.properties");
+        frontEnds =
+                new LocalFrontEnds(
+                        this,
+                        context,
+                        processes(
+                                names(
+                                        LocalFrontEnds.PREFIX,
+                                        LocalFrontEnds.count(directory, context.frontEnds())),
+                                context.frontEndJvmOptions(),
+                                BerthFrontEnd.class.getName(),
+                                LocalFrontEnds.FILE));
     }
 
     /**
@@ -108,10 +121,12 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                     ClusterDescription.plan(context, newId(), sharedMemory());
             ClusterDescription.requireNothingOf(directory, names("node-", context.nodes()));
             ClusterDescription.requireNothingOf(directory, names("worker-", context.workers()));
-            ClusterDescription.requireNothingOf(directory, List.of("keys", "history"));
-            KeyFiles.make(directory.resolve("keys"), names("worker-", context.workers()));
+            ClusterDescription.requireNothingOf(
+                    directory, List.of("keys", "history", LocalFrontEnds.PREFIX + 0));
             final LocalCluster cluster =
                     new LocalCluster(directory, description, context, context.temporary());
+            cluster.frontEnds.layOut();
+            KeyFiles.make(directory.resolve("keys"), names("worker-", context.workers()));
             new ProcessSettings(cluster, description, context).write();
             description.write(directory);
             return cluster;
@@ -150,6 +165,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                 requireFree(description.nodePorts().get(node), directory);
             }
         }
+        cluster.frontEnds.layOut();
         cluster.changes = settings.changes();
         settings.write();
         description.write(directory);
@@ -240,6 +256,10 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         return workers;
     }
 
+    public LocalFrontEnds frontEnds() {
+        return frontEnds;
+    }
+
     /** Node {@code id}, from 0. */
     public LocalProcess node(final int id) {
         return nodes.get(id);
@@ -297,9 +317,9 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         return description.failoverProfile();
     }
 
-    /** Nodes, workers and clients. */
+    /** Nodes, workers, front ends and clients. */
     public Stream<LocalProcess> processes() {
-        return Stream.of(nodes, workers, clients).flatMap(List::stream);
+        return Stream.of(nodes, workers, frontEnds.processes(), clients).flatMap(List::stream);
     }
 
     /** Starts every node that does not run; returns at once. */
@@ -448,6 +468,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
 
     private void stop(final Predicate<LocalProcess> which) {
         end(clients.stream().filter(which).toList());
+        end(frontEnds.processes().stream().filter(which).toList());
         end(workers.stream().filter(which).toList());
         end(nodes.stream().filter(which).toList());
         new LocalKeys(this).unlink();

@@ -58,6 +58,11 @@ public final class LocalClusterContext {
     private final Map<String, String> nodeProperties = new LinkedHashMap<>();
     private final Map<String, String> workerProperties = new LinkedHashMap<>();
     private final Map<Integer, String> workerLabels = new TreeMap<>();
+    private final List<String> frontEndJvmOptions =
+            new ArrayList<>(List.of("-Xms48m", "-Xmx768m", "-Xmn24m"));
+    private final Map<String, String> frontEndProperties = new LinkedHashMap<>();
+    private int frontEnds;
+    private int httpPort;
     private ProcessPlaces places = ProcessPlaces.LOOPBACK;
 
     /** Whether workers, and the loads of this process, record a history; not by default. */
@@ -256,6 +261,46 @@ public final class LocalClusterContext {
         return workerLabels.getOrDefault(worker, "");
     }
 
+    /** Number of front ends; none by default. */
+    public LocalClusterContext frontEnds(final int count) {
+        frontEnds = count;
+        return this;
+    }
+
+    int frontEnds() {
+        return frontEnds;
+    }
+
+    /** Port of the first front end; 0 (default): the one that it had, or a free one. */
+    public LocalClusterContext httpPort(final int port) {
+        httpPort = port;
+        return this;
+    }
+
+    int httpPort() {
+        return httpPort;
+    }
+
+    /** One more property of every front end. */
+    public LocalClusterContext frontEndProperty(final String key, final String value) {
+        frontEndProperties.put(key, value);
+        return this;
+    }
+
+    Map<String, String> frontEndProperties() {
+        return frontEndProperties;
+    }
+
+    /** One more JVM option for every front end. */
+    public LocalClusterContext frontEndJvmOption(final String option) {
+        frontEndJvmOptions.add(option);
+        return this;
+    }
+
+    public List<String> frontEndJvmOptions() {
+        return List.copyOf(frontEndJvmOptions);
+    }
+
     /** Whether this key was set here. */
     boolean isGiven(final String key) {
         return given.contains(key);
@@ -335,6 +380,7 @@ public final class LocalClusterContext {
             // Seven optimising compilers take a small machine's processors from what they compile.
             nodeJvmOptions.add(0, FIRST_COMPILER_ONLY);
             workerJvmOptions.add(0, FIRST_COMPILER_ONLY);
+            frontEndJvmOptions.add(0, FIRST_COMPILER_ONLY);
         }
         return this;
     }

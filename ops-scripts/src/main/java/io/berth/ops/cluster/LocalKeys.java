@@ -1,6 +1,9 @@
 package io.berth.ops.cluster;
 
 import io.berth.client.transport.KeyFinder;
+import io.berth.config.ConfigurationException;
+import io.berth.front.FrontEndSettings;
+import io.berth.front.access.AccessKeys;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.output.Errors;
@@ -13,11 +16,16 @@ import io.berth.wire.PublicKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 
-/** The key pairs of a local cluster: one for its operator, one for each worker. */
+/**
+ * The key pairs of a local cluster: one for its operator, one for each worker, one for its front
+ * ends.
+ */
 public final class LocalKeys {
     private static final String OPERATOR = "operator";
+    private static final String FRONT_END = "front-end";
 
     private final LocalCluster cluster;
 
@@ -44,7 +52,10 @@ public final class LocalKeys {
                         worker.directory().resolve("worker.properties"),
                         Map.of("berth.worker.key", file(worker.name()).toString()));
             }
-        } catch (final IOException | IllegalArgumentException ex) {
+            if (!cluster.frontEnds().processes().isEmpty()) {
+                setUpFrontEnds(cell, known, require || known.isRequired());
+            }
+        } catch (final IOException | IllegalArgumentException | ConfigurationException ex) {
             throw new UserError("cannot set up keys: " + Errors.reason(ex), ex);
         }
         link();
@@ -53,16 +64,34 @@ public final class LocalKeys {
         }
     }
 
+    /**
+     * Without access keys they would let every user of this host into a cell that requires keys.
+     */
+    private void setUpFrontEnds(
+            final AdminSession cell, final AccessList known, final boolean areRequired)
+            throws IOException {
+        final LocalFrontEnds frontEnds = cluster.frontEnds();
+        introduce(cell, known, FRONT_END, KeyRole.OWNER, "default");
+        frontEnds.set(FrontEndSettings.KEY, file(FRONT_END));
+        if (areRequired && frontEnds.accessKeys() == null) {
+            frontEnds.set(
+                    FrontEndSettings.ACCESS_KEYS,
+                    AccessKeys.loadOrMake(file(FRONT_END).resolveSibling("access.keys")).file());
+            frontEnds.processes().forEach(open -> open.stop(Duration.ofSeconds(10)));
+        }
+    }
+
     private void introduce(
             final AdminSession cell,
             final AccessList known,
             final String name,
-            final KeyRole role) {
+            final KeyRole role,
+            final String... tenants) {
         final PublicKey key = Identity.loadOrMake(file(name)).publicKey();
         if (known.find(key) == null) {
             cell.changeKeys(
                     known.current(name) == null
-                            ? KeyOrder.add(Grant.of(name, key, role))
+                            ? KeyOrder.add(Grant.of(name, key, role, tenants))
                             : KeyOrder.rotate(name, key));
         }
     }

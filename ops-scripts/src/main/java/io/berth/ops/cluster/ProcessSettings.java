@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The properties files of a local cluster's processes. Addresses and directories are the cluster's;
@@ -191,8 +193,12 @@ final class ProcessSettings {
 
     /** Where the process with this directory serves its metrics; null: nowhere. */
     static String httpAddress(final Path directory) {
-        final Path node = directory.resolve(NODE_FILE);
-        return ProcessProperties.load(Files.exists(node) ? node : directory.resolve(WORKER_FILE))
-                .text(HttpAddress.KEY);
+        final Path file =
+                Stream.of(NODE_FILE, LocalFrontEnds.FILE)
+                        .map(directory::resolve)
+                        .filter(Files::exists)
+                        .findFirst()
+                        .orElse(directory.resolve(WORKER_FILE));
+        return ProcessProperties.load(file, Map.of(), new Properties()).text(HttpAddress.KEY);
     }
 }

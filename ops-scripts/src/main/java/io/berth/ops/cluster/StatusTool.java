@@ -60,6 +60,15 @@ public final class StatusTool {
         report.put("advice", advice);
         report.put("directory", local == null ? null : local.directory().toString());
         report.put("ingress", cluster.ingress());
+        if (local != null && !local.frontEnds().processes().isEmpty()) {
+            report.put(
+                    "frontEnd",
+                    Map.of(
+                            "url",
+                            local.frontEnds().url(0),
+                            "running",
+                            local.frontEnds().processes().get(0).isRunning()));
+        }
         report.put("leader", leader.isPresent() ? leader.getAsInt() : null);
         report.put("term", views.stream().mapToLong(NodeView::term).max().orElse(-1));
         report.put("digestsEqual", digestsEqual);
@@ -116,6 +125,12 @@ public final class StatusTool {
                         ? "no leader"
                         : "node " + leader + " leads, term " + report.get("term"));
         out.println("clients connect to " + report.get("ingress"));
+        if (report.get("frontEnd") instanceof Map<?, ?> frontEnd) {
+            out.println(
+                    (boolean) frontEnd.get("running")
+                            ? "front end: " + frontEnd.get("url")
+                            : "the front end does not run; 'berth cluster start' starts it");
+        }
         out.println();
         final List<Map<String, Object>> nodes = (List<Map<String, Object>>) report.get("nodes");
         TextTable.of(nodes)

@@ -126,6 +126,9 @@ final class SupervisedProcess {
      * heartbeat is a time by its own clock, so it counts that it moves.
      */
     private boolean works() {
+        if (process.name().startsWith(LocalFrontEnds.PREFIX)) {
+            return LocalFrontEnds.answers(process, "/live");
+        }
         final CounterFile counters = CounterFile.read(process).orElse(null);
         final long formerHeartbeatMs = heartbeatMs;
         heartbeatMs = counters == null ? 0 : counters.heartbeatMs();

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "start",
         description = {
-            "Starts a cluster and returns when it takes invocations: a leader is elected, all workers are registered.",
+            "Starts a cluster and returns when it takes invocations: a leader is elected, all workers are registered, the front end is ready.",
             "Run again in the directory of a cluster, it starts what does not run of it, with its data and settings; options "
                     + "are needed only for what is to change. 'berth cluster stop' ends it."
         })
@@ -76,6 +76,13 @@ public final class ClusterStartCommand extends ReportingCommand {
     private List<String> workerLabels = new ArrayList<>();
 
     @Option(
+            names = "--http",
+            paramLabel = "PORT",
+            description =
+                    "Port of the front end, on loopback (default: the one it had, else 9000 or the next free one).")
+    private Integer httpPort;
+
+    @Option(
             names = "--history",
             description =
                     "Workers record what they do in DIR/history, for 'berth history check' and 'berth soak --history'.")
@@ -112,6 +119,12 @@ public final class ClusterStartCommand extends ReportingCommand {
         Stream.concat(cluster.nodes().stream(), cluster.workers().stream())
                 .forEach(process -> http.put(process.name(), process.httpAddress()));
         out.println("/metrics, /live and /ready: " + String.join(",", http.values()));
+        out.println(
+                "front end (Lambda's API and a page): "
+                        + cluster.frontEnds().url(0)
+                        + (cluster.frontEnds().accessKeys() == null
+                                ? ""
+                                : "; it asks for an access key: 'berth front-end add-key'"));
         out.println("ready after " + startMs + " ms; ingress: " + cluster.ingress());
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("directory", cluster.directory().toString());
@@ -121,6 +134,7 @@ public final class ClusterStartCommand extends ReportingCommand {
         report.put("leader", leader);
         report.put("startMs", startMs);
         report.put("http", http);
+        report.put("url", cluster.frontEnds().url(0));
         writeJson(report);
         if (supervise) {
             supervise(cluster);
@@ -130,7 +144,15 @@ public final class ClusterStartCommand extends ReportingCommand {
     /** With what was given; the rest is as the directory has it, or a default. */
     private LocalClusterContext context() {
         final LocalClusterContext context =
-                new LocalClusterContext().stays().directory(directory).records(history);
+                new LocalClusterContext()
+                        .stays()
+                        .directory(directory)
+                        .records(history)
+                        .frontEnds(1);
+        if (httpPort != null) {
+            Checks.range("--http", httpPort, 1, 65_535);
+            context.httpPort(httpPort);
+        }
         ifGiven(nodes, context::nodes);
         ifGiven(workers, context::workers);
         ifGiven(profile, context::profile);

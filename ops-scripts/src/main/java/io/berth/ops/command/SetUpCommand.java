@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/** What {@code node init} and {@code worker join} share. */
+/** What {@code node init}, {@code worker join} and {@code front-end init} share. */
 abstract class SetUpCommand extends WritingCommand {
     static final int NODE_PORT = 20_110;
 
@@ -28,20 +28,21 @@ abstract class SetUpCommand extends WritingCommand {
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "The settings to write (default: node.properties or worker.properties in /etc/berth).")
+                    "The settings to write (default: node.properties, worker.properties or front-end.properties in /etc/berth).")
     private Path config;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Where it keeps its data (default: node or worker in /var/lib/berth).")
+            description =
+                    "Where it keeps its data (default: node, worker or front-end in /var/lib/berth).")
     private Path data;
 
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
             description =
-                    "Where it serves /metrics, /live and /ready (default: its address, with port 20111 on a node and 20210 on a worker).")
+                    "Where it serves /metrics, /live and /ready (default: its address, with port 20111 on a node, 9000 on a front end, which has its API there, and 20210 on a worker).")
     String http;
 
     @Option(

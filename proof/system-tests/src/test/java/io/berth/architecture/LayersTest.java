@@ -71,6 +71,8 @@ class LayersTest {
         "worker.history,  schemas wire config contract client worker.protocol worker.sandbox worker.transport transport",
         "worker.protocol, transport worker.transport worker.sandbox worker.history client",
         "worker.function, worker.protocol worker.transport worker.sandbox client",
+        "front,           history placement cluster node worker simulation explore bench ops proof",
+        "front.http,      client front.access front.cell front.invoke",
         "simulation,      node explore bench ops proof",
         "explore,         cluster node client.transport worker.transport bench ops proof",
         "bench,           cluster worker simulation explore ops proof",

@@ -1,0 +1,227 @@
+package io.berth.ops.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.config.ConfigurationException;
+import io.berth.config.ProcessProperties;
+import io.berth.front.BerthFrontEnd;
+import io.berth.front.FrontEndSettings;
+import io.berth.metrics.HttpAddress;
+import io.berth.ops.Await;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.UserError;
+import io.berth.ops.output.Errors;
+import io.berth.transport.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** The front ends of a local cluster: their settings, their ports and their start. */
+public final class LocalFrontEnds {
+    static final String PREFIX = "front-end-";
+    static final String FILE = "front-end.properties";
+
+    private static final String HOST = "127.0.0.1";
+    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final int PROBE_LIMIT_MS = 1_000;
+    private static final int MOST_TRIES = 5;
+
+    private final LocalCluster cluster;
+    private final LocalClusterContext context;
+    private final List<LocalProcess> processes;
+
+    LocalFrontEnds(
+            final LocalCluster cluster,
+            final LocalClusterContext context,
+            final List<LocalProcess> processes) {
+        this.cluster = cluster;
+        this.context = context;
+        this.processes = processes;
+    }
+
+    /** As many as are wanted, or as the directory has. */
+    static int count(final Path directory, final int wanted) {
+        int count = wanted;
+        while (Files.exists(directory.resolve(PREFIX + count).resolve(FILE))) {
+            count++;
+        }
+        return count;
+    }
+
+    /** The settings of the first front end of the cluster in a directory. */
+    public static Path settingsIn(final Path directory) {
+        return directory.resolve(PREFIX + 0).resolve(FILE);
+    }
+
+    public List<LocalProcess> processes() {
+        return processes;
+    }
+
+    /** Where front end {@code index} was started last, such as {@code http://127.0.0.1:9000}. */
+    public String url(final int index) {
+        return "http://" + processes.get(index).httpAddress();
+    }
+
+    /** The file of their access keys; null: they have none. */
+    public Path accessKeys() {
+        return ProcessProperties.load(settingsIn(cluster.directory()))
+                .path(FrontEndSettings.ACCESS_KEYS);
+    }
+
+    /** Writes their settings, and refuses a port that can't be had before anything starts. */
+    void layOut() throws IOException {
+        if (context.httpPort() != 0) {
+            checkGivenPort(processes.get(0), context.httpPort());
+        }
+        for (final LocalProcess process : processes) {
+            final Map<String, String> settings = PropertiesFile.read(file(process));
+            settings.put(FrontEndSettings.INGRESS, cluster.ingress());
+            settings.putIfAbsent(HttpAddress.KEY, HOST + ':' + freePort());
+            // Before 'cluster stop' loses its patience.
+            settings.putIfAbsent(FrontEndSettings.DRAIN, "5s");
+            settings.putAll(context.frontEndProperties());
+            PropertiesFile.update(file(process), settings);
+        }
+    }
+
+    private static void checkGivenPort(final LocalProcess process, final int port) {
+        if (process.isRunning() && address(process).getPort() != port) {
+            throw new UserError(
+                    "the front end runs at "
+                            + process.httpAddress()
+                            + "; leave --http out, or 'berth cluster stop' first");
+        }
+        if (!process.isRunning() && !FreePorts.isFree(port)) {
+            throw new UserError(
+                    "--http: port "
+                            + port
+                            + " is in use or not allowed; give another, or none for the next free one");
+        }
+    }
+
+    /** Gives each of them a setting, from its next start on. */
+    void set(final String key, final Path value) throws IOException {
+        for (final LocalProcess process : processes) {
+            PropertiesFile.update(file(process), Map.of(key, value.toString()));
+        }
+    }
+
+    /** Starts those that do not run, and waits until they listen. */
+    public void start() {
+        try {
+            for (final LocalProcess process : processes) {
+                final int given = process == processes.get(0) ? context.httpPort() : 0;
+                // Another cluster that starts now may take the port first.
+                for (int i = 0; i < MOST_TRIES && !process.isRunning(); i++) {
+                    startAt(process, given);
+                    if (given != 0 || process.exitCode().orElse(0) == 2) {
+                        break;
+                    }
+                }
+            }
+        } catch (final IOException | ConfigurationException ex) {
+            throw new CheckFailed("cannot start the front end: " + Errors.reason(ex), ex);
+        }
+        cluster.failIfEnded(processes);
+    }
+
+    private void startAt(final LocalProcess process, final int givenPort) throws IOException {
+        final InetSocketAddress former = address(process);
+        final int port =
+                givenPort != 0
+                        ? givenPort
+                        : FreePorts.isFree(former.getPort()) ? former.getPort() : freePort();
+        PropertiesFile.update(
+                file(process), Map.of(HttpAddress.KEY, former.getHostString() + ':' + port));
+        final long logged = process.logFile().toFile().length();
+        cluster.start(process);
+        await(process, "listen", () -> saysThatItListens(process, logged));
+    }
+
+    /** Whoever answers at its port may be another. */
+    private static boolean saysThatItListens(final LocalProcess process, final long from) {
+        try (InputStream log = Files.newInputStream(process.logFile())) {
+            log.skipNBytes(from);
+            return new String(log.readAllBytes(), UTF_8).contains(BerthFrontEnd.LISTENS);
+        } catch (final IOException ex) {
+            return false;
+        }
+    }
+
+    /** Has the workers that start from now on tell their functions where the first one is. */
+    void tellWorkers() {
+        try {
+            for (final LocalProcess worker : cluster.workers()) {
+                PropertiesFile.update(
+                        worker.directory().resolve("worker.properties"),
+                        Map.of("berth.worker.endpoint.url", url(0)));
+            }
+        } catch (final IOException ex) {
+            throw new CheckFailed("cannot write a worker's settings: " + Errors.reason(ex), ex);
+        }
+    }
+
+    /** Waits until each has its session with the cell. */
+    public void awaitReady() {
+        processes.forEach(
+                process -> await(process, "reach the cell", () -> answers(process, "/ready")));
+        cluster.failIfEnded(processes);
+    }
+
+    private static void await(
+            final LocalProcess process, final String what, final BooleanSupplier does) {
+        if (!Await.until(
+                START_LIMIT,
+                Duration.ofMillis(50),
+                () -> !process.isRunning() || does.getAsBoolean())) {
+            throw new CheckFailed(
+                    process.name() + " does not " + what + "; its log is " + process.logFile());
+        }
+    }
+
+    /** Whether it answers a path with 200. */
+    static boolean answers(final LocalProcess process, final String path) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            final InetSocketAddress address = address(process);
+            socket.connect(
+                    new InetSocketAddress(address.getHostString(), address.getPort()),
+                    PROBE_LIMIT_MS);
+            socket.setSoTimeout(PROBE_LIMIT_MS);
+            socket.getOutputStream().write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8)
+                    .startsWith("HTTP/1.1 200");
+        } catch (final IOException | ConfigurationException ex) {
+            return false;
+        }
+    }
+
+    private int freePort() {
+        return context.isToStay()
+                ? IntStream.range(FrontEndSettings.DEFAULT_PORT, 1 << 16)
+                        .filter(FreePorts::isFree)
+                        .findFirst()
+                        .orElseThrow()
+                : new FreePorts().next();
+    }
+
+    private static InetSocketAddress address(final LocalProcess process) {
+        return Objects.requireNonNullElse(
+                HttpAddress.read(ProcessProperties.load(file(process), Map.of(), new Properties())),
+                InetSocketAddress.createUnresolved(HOST, FrontEndSettings.DEFAULT_PORT));
+    }
+
+    private static Path file(final LocalProcess process) {
+        return process.directory().resolve(FILE);
+    }
+}

@@ -1,0 +1,233 @@
+package io.berth.ops.command;
+
+import io.berth.client.transport.IngressEndpoints;
+import io.berth.config.ConfigurationException;
+import io.berth.front.FrontEndSettings;
+import io.berth.front.access.AccessKey;
+import io.berth.front.access.AccessKeys;
+import io.berth.metrics.HttpAddress;
+import io.berth.ops.Subcommands;
+import io.berth.ops.UserError;
+import io.berth.ops.cluster.LocalFrontEnds;
+import io.berth.ops.install.HostAddress;
+import io.berth.ops.install.HostSettings;
+import io.berth.ops.output.Errors;
+import io.berth.wire.Identity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code berth front-end …}. */
+@Command(
+        name = "front-end",
+        description = "Sets up a front end, which serves AWS Lambda's API, and its access keys.",
+        synopsisSubcommandLabel = "COMMAND")
+@Subcommands({
+    FrontEndCommand.InitCommand.class,
+    FrontEndCommand.AddKeyCommand.class,
+    FrontEndCommand.LinkCommand.class,
+    HelpCommand.class
+})
+public final class FrontEndCommand {
+    private static final String KEYS_FILE = "access.keys";
+
+    /** {@code berth front-end init}. */
+    @Command(
+            name = "init",
+            description = {
+                "Writes settings and key of a front end, and says how an operator lets it in and what to open in the firewall.",
+                "It starts nothing, and keeps the keys that are there."
+            })
+    static final class InitCommand extends SetUpCommand {
+        @Option(
+                names = {"--nodes", "--ingress"},
+                required = true,
+                paramLabel = "HOST[:PORT],…",
+                description = "Addresses of all nodes, as for 'berth node init'.")
+        private String addresses;
+
+        InitCommand() {
+            super("front-end");
+        }
+
+        @Override
+        void setUp(final HostSettings settings) throws IOException {
+            final List<HostAddress> nodes = HostAddress.parseAll("--nodes", addresses, NODE_PORT);
+            final String ingress =
+                    settings.set(FrontEndSettings.INGRESS, HostAddress.join(nodes), null);
+            final HostAddress self =
+                    HostAddress.parse(
+                            "--http",
+                            IngressEndpoints.localAddressTowards(ingress),
+                            FrontEndSettings.DEFAULT_PORT);
+            final String served =
+                    settings.set(
+                            HttpAddress.KEY,
+                            http != null && http.matches("\\d+") ? self.host() + ':' + http : http,
+                            self);
+            final Path key = directory(settings, FrontEndSettings.KEY, "front-end.key");
+            final Path accessKeys = directory(settings, FrontEndSettings.ACCESS_KEYS, KEYS_FILE);
+            checkChanges(settings);
+            HostSettings.makeDirectories(key.getParent());
+            final Identity identity = Identity.loadOrMake(key);
+            HostSettings.giveToService(key);
+            AccessKeys.loadOrMake(accessKeys);
+            HostSettings.giveToService(accessKeys);
+            write(settings, draft -> FrontEndSettings.load(draft, warning -> {}));
+            out.printf("front end at %s; its key: %s%n", served, key);
+            printFirewall(
+                    "",
+                    new Opening(
+                            "TCP",
+                            served.replaceAll(".*:|/", ""),
+                            "users, workers, monitoring",
+                            "Lambda's API, the page, /metrics"),
+                    new Opening(
+                            "UDP",
+                            ephemeralPorts(),
+                            hosts(nodes) + ", workers",
+                            "answers and results"));
+            out.printf(
+                    "%nLet it in, on the operator's machine, with all tenants that it serves:%n  berth keys add %s %s --role owner --tenants default --ingress %s%n",
+                    quoted("front-end-" + self.host()), identity.publicKey(), quoted(ingress));
+            out.printf(
+                    "%nMake an access key, or copy %s from another front end:%n  berth front-end add-key default --config %s%n",
+                    accessKeys, quoted(file()));
+            printStart(settings);
+        }
+    }
+
+    /** A command about the access keys of a front end on this host. */
+    abstract static class AccessCommand extends WritingCommand {
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "TENANT",
+                defaultValue = "default",
+                description = "Whose functions it is for (default: ${DEFAULT-VALUE}).")
+        String tenant;
+
+        @Option(
+                names = "--config",
+                paramLabel = "FILE",
+                description =
+                        "The front end's settings (default: those of the local cluster, else /etc/berth/front-end.properties).")
+        private Path config;
+
+        @Option(
+                names = "--dir",
+                paramLabel = "DIR",
+                description = "Directory of the local cluster (default: .berth).")
+        private Path directory;
+
+        abstract void handle(Path file, FrontEndSettings settings) throws IOException;
+
+        @Override
+        public final void run() {
+            Names.check("TENANT", tenant);
+            Checks.check(config == null || directory == null, "give --config or --dir, not both");
+            final Path file = file().toAbsolutePath().normalize();
+            Checks.check(
+                    Files.exists(file),
+                    "no front end has its settings in "
+                            + file
+                            + ": 'berth cluster start' or 'berth front-end init' sets one up");
+            try {
+                handle(file, FrontEndSettings.load(file, warning -> {}));
+            } catch (final IOException | ConfigurationException ex) {
+                throw new UserError(Errors.reason(ex), ex);
+            }
+        }
+
+        private Path file() {
+            if (config != null) {
+                return config;
+            }
+            final Path local =
+                    LocalFrontEnds.settingsIn(directory == null ? Path.of(".berth") : directory);
+            return directory != null || Files.exists(local)
+                    ? local
+                    : Path.of("/etc/berth/front-end.properties");
+        }
+    }
+
+    /** {@code berth front-end add-key}. */
+    @Command(
+            name = "add-key",
+            description = {
+                "Makes an access key for a tenant, and prints it as the environment of AWS's clients.",
+                "To withdraw a key, delete its line in the file of access keys."
+            })
+    static final class AddKeyCommand extends AccessCommand {
+        @Override
+        void handle(final Path file, final FrontEndSettings settings) throws IOException {
+            final boolean isFirst = settings.accessKeys() == null;
+            final AccessKeys keys =
+                    isFirst
+                            ? AccessKeys.loadOrMake(file.resolveSibling(KEYS_FILE))
+                            : settings.accessKeys();
+            final AccessKey key = keys.add(tenant);
+            if (isFirst) {
+                final HostSettings changed = new HostSettings(file);
+                changed.set(FrontEndSettings.ACCESS_KEYS, keys.file(), null);
+                changed.write(draft -> {});
+                HostSettings.giveToService(keys.file());
+            }
+            out.printf(
+                    "export AWS_ENDPOINT_URL=%s%nexport AWS_ACCESS_KEY_ID=%s%nexport AWS_SECRET_ACCESS_KEY=%s%n",
+                    SetUpCommand.quoted(settings.url()), key.id(), key.secret());
+            output.err()
+                    .println(
+                            "added to "
+                                    + keys.file()
+                                    + (isFirst
+                                            ? "; restart the front end: until then it asks for no key"
+                                            : "; the front end reads it within a second"));
+        }
+    }
+
+    /** {@code berth front-end link}. */
+    @Command(
+            name = "link",
+            description = {
+                "Prints a link to the front end's page.",
+                "Where access keys are set, whoever has the link can see and call the tenant's functions and read their logs."
+            })
+    static final class LinkCommand extends AccessCommand {
+        @Option(
+                names = "--valid",
+                paramLabel = "DURATION",
+                defaultValue = "12h",
+                description = "How long it lets in (default: ${DEFAULT-VALUE}).")
+        private Duration valid;
+
+        @Override
+        void handle(final Path file, final FrontEndSettings settings) {
+            out.println(
+                    settings.url()
+                            + '/'
+                            + (settings.accessKeys() == null
+                                    ? ""
+                                    : "#ticket=" + ticket(settings.accessKeys())));
+        }
+
+        private String ticket(final AccessKeys keys) {
+            return keys.all().stream()
+                    .filter(key -> key.tenant().equals(tenant))
+                    .findFirst()
+                    .orElseThrow(
+                            () ->
+                                    new UserError(
+                                            "tenant "
+                                                    + tenant
+                                                    + " has no access key: 'berth front-end add-key' makes one"))
+                    .ticket(Instant.now().plus(valid));
+        }
+    }
+}
