@@ -123,6 +123,7 @@
       <validValue name="BOOKING_ENDED" description="the booking is over, and its slot free; durationNs is the last run number that began">12</validValue>
       <validValue name="BOOKING_TIMED_OUT" description="the same, as its last run was ended at the time limit">13</validValue>
       <validValue name="BOOKING_RUNS" description="the booking is recalled and ends with the run that goes on">14</validValue>
+      <validValue name="RETIRING" description="the run in a shared sandbox is given up: nothing more begins there, and its slot stays held">15</validValue>
     </enum>
     <enum name="RefuseReason" encodingType="uint8" description="Why a worker refused a payload">
       <validValue name="NONE" description="not refused">0</validValue>
@@ -823,6 +824,12 @@
     <data name="tenant" id="3" type="varString" description="name of the tenant"/>
     <data name="name" id="4" type="varString" description="name of the function"/>
   </sbe:message>
+  <sbe:message name="SetPerSandbox" id="280" sinceVersion="2" description="Sets how many calls a sandbox of a function takes at once; answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="perSandbox" id="2" type="uint16" description="1 to 64; 1 in a new function"/>
+    <data name="tenant" id="3" type="varString" description="name of the tenant"/>
+    <data name="name" id="4" type="varString" description="name of the function"/>
+  </sbe:message>
   <sbe:message name="SetLease" id="127" sinceVersion="2" description="Sets the lease of workers that take bookings; answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="leaseNs" id="2" type="int64" description="from the lease of InitialiseCell to 30 s"/>
@@ -1146,6 +1153,7 @@
       <field name="running" id="6" type="uint32" description="those that were running most of the time when their workers last told"/>
       <field name="mode" id="7" type="BookingMode" description="as in SetBookings"/>
       <field name="allowed" id="8" type="BooleanType" description="TRUE: mode and time limit allow bookings"/>
+      <field name="perSandbox" id="9" type="uint16" description="as in SetPerSandbox"/>
     </group>
   </sbe:message>
   <sbe:message name="InvocationBookings" id="114" sinceVersion="2" description="Before an InvocationPage: which of its invocations are bookings; not numbered, so that who does not know it misses nothing">

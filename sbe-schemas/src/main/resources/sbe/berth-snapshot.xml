@@ -422,6 +422,7 @@
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the function"/>
       <field name="bookingMode" id="3" type="int32" description="as BookingMode"/>
+      <field name="moreSlots" id="4" type="uint8" description="slots of a sandbox beyond the first"/>
     </group>
   </sbe:message>
   <sbe:message name="BookingWorkers" id="19" sinceVersion="2" description="What the records of workers lack: those that take bookings">
@@ -432,6 +433,7 @@
       <field name="bookedCompleted" id="5" type="int64" description="as in its newest BookingUse"/>
       <field name="bookedFailed" id="6" type="int64" description="as in its newest BookingUse"/>
       <field name="leasedUntilNs" id="7" type="int64" description="cluster time at which every LongLease that it got is surely over; 0: it got none"/>
+      <field name="moreSlots" id="8" type="uint8" description="most slots beyond the first that any of its sandboxes has had"/>
     </group>
   </sbe:message>
   <sbe:message name="BookingClients" id="20" sinceVersion="2" description="What the records of clients lack: those that hold calls back">
@@ -451,6 +453,7 @@
       <field name="lastRun" id="7" type="int32" description="last run number of which its worker has told"/>
       <field name="running" id="8" type="int32" description="1: it was running most of the time when its worker last told"/>
       <field name="spilled" id="9" type="int32" description="1: granted beyond the provisioned sandboxes"/>
+      <field name="sandboxSlot" id="10" type="uint8" description="number of its slot in its sandbox"/>
     </group>
   </sbe:message>
   <sbe:message name="BookingCell" id="22" sinceVersion="2" description="What the record of the cell lacks">
@@ -474,6 +477,7 @@
     <field name="formerTimeoutNs" id="12" type="int64" description="time limit then"/>
     <field name="formerStartUpNs" id="13" type="int64" description="first estimate of a start then"/>
     <field name="formerLabels" id="14" type="int64" description="labels required then, a bit each"/>
+    <field name="formerMoreSlots" id="30" type="uint8" description="slots of a sandbox beyond the first then"/>
     <data name="formerCode" id="15" type="varString" description="code then"/>
     <data name="document" id="16" type="varString" description="SHA-256 of what front ends keep of the function; empty: nothing"/>
   </sbe:message>
@@ -488,6 +492,27 @@
     <field name="provisioned" id="10" type="int32" description="sandboxes kept started over its versions"/>
     <field name="changedAtNs" id="11" type="int64" description="timestamp of the entry that set it"/>
     <data name="name" id="12" type="varString" description="its name"/>
+  </sbe:message>
+  <sbe:message name="SharedSandboxes" id="40" sinceVersion="2" description="What the records of sandboxes lack: those with several slots. While any is held, worth has a bit for each that is, and pooled is 3 if it takes further calls">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the sandbox"/>
+      <field name="shared" id="3" type="uint8" description="1"/>
+      <field name="retiring" id="4" type="uint8" description="1: it takes nothing new, and is stopped when its last slot is free"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="SharedCommands" id="41" sinceVersion="2" description="What the records of commands lack: those for another slot than the first">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the command"/>
+      <field name="sandboxSlot" id="3" type="uint8" description="number of the slot in the sandbox"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="SharedSlots" id="42" sinceVersion="2" description="The held slots of one shared sandbox">
+    <field name="sandbox" id="1" type="int32" description="index"/>
+    <group name="slots" id="2" dimensionType="groupSizeEncoding" description="in the order of their numbers">
+      <field name="token" id="3" type="int64" description="fencing token"/>
+      <field name="invocation" id="4" type="int32" description="holder; -1: told LOST"/>
+      <field name="reportedLoss" id="5" type="uint8" description="1: the last report says that its run is known and not under way"/>
+    </group>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>

@@ -20,6 +20,7 @@ import io.berth.schemas.protocol.RaiseCellEpochDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetLeaseDecoder;
+import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
@@ -181,6 +182,7 @@ public final class IngressAdapter {
                         && templateId <= ListInvocationsDecoder.TEMPLATE_ID
                 || templateId == ForgetWorkerDecoder.TEMPLATE_ID
                 || templateId == SetBookingsDecoder.TEMPLATE_ID
+                || templateId == SetPerSandboxDecoder.TEMPLATE_ID
                 || templateId == SetLeaseDecoder.TEMPLATE_ID
                 || templateId >= ChangeFunctionDecoder.TEMPLATE_ID
                         && templateId <= ListVersionsDecoder.TEMPLATE_ID

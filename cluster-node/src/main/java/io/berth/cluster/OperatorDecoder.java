@@ -23,6 +23,7 @@ import io.berth.placement.OperatorRequests.RaiseCellEpoch;
 import io.berth.placement.OperatorRequests.RestoreZone;
 import io.berth.placement.OperatorRequests.SetBookings;
 import io.berth.placement.OperatorRequests.SetLease;
+import io.berth.placement.OperatorRequests.SetPerSandbox;
 import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.OperatorRequests.UndrainWorker;
@@ -63,6 +64,7 @@ import io.berth.schemas.protocol.RestoreZoneDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetLeaseDecoder;
+import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
 import io.berth.schemas.protocol.UndrainWorkerDecoder;
@@ -105,6 +107,7 @@ final class OperatorDecoder extends IngressDecoder {
             case RaiseCellEpochDecoder.TEMPLATE_ID -> read(of(new RaiseCellEpochDecoder()));
             case DescribeCellEpochDecoder.TEMPLATE_ID -> read(of(new DescribeCellEpochDecoder()));
             case SetBookingsDecoder.TEMPLATE_ID -> read(of(new SetBookingsDecoder()));
+            case SetPerSandboxDecoder.TEMPLATE_ID -> read(of(new SetPerSandboxDecoder()));
             case SetLeaseDecoder.TEMPLATE_ID -> read(of(new SetLeaseDecoder()));
             case ListHeldCallsDecoder.TEMPLATE_ID -> read(of(new ListHeldCallsDecoder()));
             case ChangeFunctionDecoder.TEMPLATE_ID -> read(of(new ChangeFunctionDecoder()));
@@ -251,6 +254,11 @@ final class OperatorDecoder extends IngressDecoder {
         isSound = m.mode().value() <= BookingMode.OFF.value();
         return new SetBookings(
                 session, m.correlationId(), text(m::getTenant), text(m::getName), m.mode());
+    }
+
+    private SetPerSandbox read(final SetPerSandboxDecoder m) {
+        return new SetPerSandbox(
+                session, m.correlationId(), text(m::getTenant), text(m::getName), m.perSandbox());
     }
 
     private SetLease read(final SetLeaseDecoder m) {

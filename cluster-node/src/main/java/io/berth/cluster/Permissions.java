@@ -40,6 +40,7 @@ import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
 import io.berth.schemas.protocol.ResolveRouteDecoder;
 import io.berth.schemas.protocol.SetBookingsDecoder;
+import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.StartProblemDecoder;
 import io.berth.schemas.protocol.WorkerEventsDecoder;
 import io.berth.schemas.protocol.WorkerGoodbyeDecoder;
@@ -114,6 +115,7 @@ final class Permissions {
             case CreateFunctionDecoder.TEMPLATE_ID,
                     DeleteFunctionDecoder.TEMPLATE_ID,
                     SetBookingsDecoder.TEMPLATE_ID,
+                    SetPerSandboxDecoder.TEMPLATE_ID,
                     CancelInvocationDecoder.TEMPLATE_ID,
                     ChangeFunctionDecoder.TEMPLATE_ID,
                     DeployFunctionDecoder.TEMPLATE_ID ->
@@ -151,6 +153,7 @@ final class Permissions {
             case ListVersionsDecoder.TEMPLATE_ID -> as(new ListVersionsDecoder()).tenant();
             case CreateFunctionDecoder.TEMPLATE_ID -> as(new CreateFunctionDecoder()).tenant();
             case DeleteFunctionDecoder.TEMPLATE_ID -> as(new DeleteFunctionDecoder()).tenant();
+            case SetPerSandboxDecoder.TEMPLATE_ID -> as(new SetPerSandboxDecoder()).tenant();
             case SetBookingsDecoder.TEMPLATE_ID -> as(new SetBookingsDecoder()).tenant();
             case CancelInvocationDecoder.TEMPLATE_ID ->
                     heart.tenantOfInvocation(as(new CancelInvocationDecoder()).invocationId());

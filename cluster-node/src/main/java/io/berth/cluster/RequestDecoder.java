@@ -73,7 +73,7 @@ final class RequestDecoder extends IngressDecoder {
     /** Takes the values that this level knows: a released node refuses all others. */
     void featureLevel(final int featureLevel) {
         knownFlags = InvokeFlags.known(featureLevel);
-        newestKind = featureLevel < 2 ? WorkerEventKind.DRAINING : WorkerEventKind.BOOKING_RUNS;
+        newestKind = featureLevel < 2 ? WorkerEventKind.DRAINING : WorkerEventKind.RETIRING;
     }
 
     @Override

@@ -57,7 +57,8 @@ final class BookingQueries {
                             core.bookings.mode(function),
                             core.bookings.areAllowed(function),
                             state.functions.get(function, FunctionTable.BOOKED),
-                            state.functions.get(function, FunctionTable.BOOKED_RUNNING)));
+                            state.functions.get(function, FunctionTable.BOOKED_RUNNING),
+                            state.functions.perSandbox(function)));
         }
         return new Preface.OfFunctions(shown);
     }

@@ -60,14 +60,6 @@ final class Bookings {
         return open.areGranted() && invocations.get(invocation, InvocationTable.BOOKING) != 0;
     }
 
-    /**
-     * @return whether the slot is held by a booking.
-     */
-    boolean isHeld(final int sandbox) {
-        final int holder = sandboxes.invocation(sandbox);
-        return holder != NONE && isBooking(holder);
-    }
-
     BookingMode mode(final int function) {
         return BookingMode.get(
                 (short)
@@ -126,7 +118,10 @@ final class Bookings {
 
     /** The worker takes bookings in this registration, if the cell grants any. */
     void areTaken(final int worker) {
-        workers.set(worker, WorkerTable.TAKES_BOOKINGS, state.level.isAtLeast(2) ? 1 : 0);
+        if (state.level.isAtLeast(2) && workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 0) {
+            workers.set(worker, WorkerTable.TAKES_BOOKINGS, 1);
+            core.scheduler.capacityFreed(); // for shared sandboxes
+        }
     }
 
     /** A worker tells sums, so that no run goes uncounted with a message or a sandbox. */
@@ -161,8 +156,8 @@ final class Bookings {
             state.countIgnored();
             return;
         }
-        if (sandboxes.get(sandbox, SandboxTable.TOKEN) == use.token && isHeld(sandbox)) {
-            final int booking = sandboxes.invocation(sandbox);
+        final int booking = state.slots.holderOf(sandbox, use.token);
+        if (booking != NONE && isBooking(booking)) {
             heardOf(booking);
             begunUpTo(booking, use.lastRun);
             open.setRunning(booking, use.running);
@@ -228,8 +223,8 @@ final class Bookings {
     }
 
     /** The recalled booking ends with the run that goes on. @return whether it is a booking. */
-    boolean runs(final int sandbox) {
-        final int invocation = sandboxes.invocation(sandbox);
+    boolean runs(final int slot) {
+        final int invocation = state.slots.holder(slot);
         if (invocation == NONE || !isBooking(invocation)) {
             return false;
         }
@@ -244,12 +239,12 @@ final class Bookings {
      * @param lastRun number of the last run that began.
      * @return whether it is of a booking.
      */
-    boolean ended(final int sandbox, final long lastRun, final boolean isTimedOut) {
-        final int invocation = sandboxes.invocation(sandbox);
+    boolean ended(final int slot, final long lastRun, final boolean isTimedOut) {
+        final int invocation = state.slots.holder(slot);
         if (invocation != NONE && !isBooking(invocation)) {
             return false;
         }
-        core.sandboxes.releaseSlot(sandbox);
+        core.sandboxes.releaseSlot(slot);
         if (invocation != NONE) {
             begunUpTo(invocation, lastRun);
             final InvocationState end =

@@ -92,7 +92,8 @@ final class ColdStarts {
         }
         waitingZones.seek(
                 function,
-                functions.get(function, FunctionTable.STARTING) + expected,
+                (functions.get(function, FunctionTable.STARTING) + expected)
+                        * functions.perSandbox(function),
                 core.scheduler.isStanding(function));
         return missing - expected;
     }
@@ -167,6 +168,7 @@ final class ColdStarts {
         final int made = core.eviction.evictFor(function);
         if (made == Eviction.NOT_YET) {
             core.recalls.makeRoom(function);
+            core.sharedEviction.retireFor(function);
         }
         return made;
     }

@@ -82,7 +82,7 @@ final class DigestWalk {
     }
 
     private long records() {
-        long records = 0;
+        long records = state.slots.shared();
         for (final RecordTable table : state.laterTables) {
             records += 2L * table.highWater();
         }
@@ -177,7 +177,7 @@ final class DigestWalk {
         } else if (deadlines(part).isLive(at)) {
             digest.add(deadlines(part).keyOf(at));
         }
-        return 1;
+        return tableOf(part) == state.sandboxes ? 1 + state.slots.besideRow(at) : 1;
     }
 
     private int slotsOf(final int client) {

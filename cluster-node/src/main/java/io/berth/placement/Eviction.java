@@ -142,6 +142,7 @@ final class Eviction {
         return (workers.get(worker, WorkerTable.LABELS) & labels) == labels
                 && !state.isEvacuated(worker)
                 && !workers.isOverfull(worker)
+                && core.shared.mayStartOn(worker, function)
                 && !core.startFailures.isAvoided(function, worker, StartFailures.PASSES - 1);
     }
 

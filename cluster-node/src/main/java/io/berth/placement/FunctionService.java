@@ -247,8 +247,27 @@ final class FunctionService {
         return (isSaidBack ? SandboxKind.PROCESS : settings.kind()).value();
     }
 
+    /** Its sandboxes, if it has any, are of a former version from here on. */
+    void setPerSandbox(final int function, final int slots) {
+        if (slots == functions.perSandbox(function)) {
+            return;
+        }
+        functions.set(function, FunctionTable.MORE_SLOTS, slots - 1);
+        final PlacementCommands.FunctionSettings settings = settings(function);
+        if (functions.get(function, FunctionTable.SANDBOXES) > 0) {
+            newVersion(function, settings);
+            stopFormer(function);
+        }
+        update(function, settings);
+    }
+
     private void write(final int function, final PlacementCommands.FunctionSettings settings) {
+
         core.versions.beforeDeployment(function);
+        newVersion(function, settings);
+    }
+
+    private void newVersion(final int function, final PlacementCommands.FunctionSettings settings) {
         core.scheduler.beforeNewVersion(function);
         functions.add(function, FunctionTable.VERSION, 1);
         core.provisioned.newVersion(function);

@@ -10,6 +10,7 @@ import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.Slots;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.InvocationState;
@@ -21,7 +22,7 @@ import io.berth.schemas.protocol.SandboxState;
 final class InvocationQueries {
     static final int INVOCATION_FIXED_BYTES = 87;
 
-    /** Cursors from here on are of slots whose holder was told LOST, by their sandboxes. */
+    /** Cursors from here on are of slots whose holder was told LOST, by sandbox and number. */
     private static final long LOST_SLOTS = 1L << 30;
 
     private final PlacementCore core;
@@ -87,25 +88,34 @@ final class InvocationQueries {
     }
 
     private void listLostSlots(final long sessionId, final long correlationId, final long cursor) {
-        final SandboxTable sandboxes = state.sandboxes;
         final InvocationPage page = new InvocationPage();
-        Operators.fill(
-                page,
-                sandboxes,
-                cursor,
-                index ->
-                        sandboxes.get(index, SandboxTable.HELD) == 1
-                                && sandboxes.invocation(index) == NONE,
-                this::describeLost,
-                InvocationQueries::bytesOf);
-        if (page.nextCursor != Operators.NO_MORE) {
-            page.nextCursor += LOST_SLOTS;
+        final long end = (long) state.sandboxes.highWater() * Limits.MAX_PER_SANDBOX;
+        int bytes = Operators.PAGE_FIXED_BYTES;
+        long at = cursor;
+        for (int i = 0; i < Operators.MAX_LOOKED_AT && at < end; i++) {
+            final int sandbox = (int) (at / Limits.MAX_PER_SANDBOX);
+            final int slot = Slots.of(sandbox, (int) (at % Limits.MAX_PER_SANDBOX));
+            final boolean isLive = state.sandboxes.isLive(sandbox);
+            if (isLive && state.slots.isHeld(slot) && state.slots.holder(slot) == NONE) {
+                final InvocationDescription one = describeLost(slot);
+                bytes += bytesOf(one);
+                if (bytes > Operators.PAGE_BYTES) {
+                    break;
+                }
+                page.items.add(one);
+            }
+            final int next = isLive ? state.slots.next(slot) : NONE;
+            at +=
+                    (next == NONE ? Limits.MAX_PER_SANDBOX : Slots.numberOf(next))
+                            - Slots.numberOf(slot);
         }
+        page.nextCursor = at < end ? LOST_SLOTS + at : Operators.NO_MORE;
         core.operators.send(page, sessionId, correlationId);
     }
 
     /** A slot without an invocation: its token says which run holds it, and the rest until when. */
-    private InvocationDescription describeLost(final int sandbox) {
+    private InvocationDescription describeLost(final int slot) {
+        final int sandbox = Slots.sandboxOf(slot);
         final int function = state.sandboxes.get(sandbox, SandboxTable.FUNCTION);
         final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
         final long remainingNs =
@@ -119,7 +129,7 @@ final class InvocationQueries {
                         state.functions.get(function, FunctionTable.TENANT), TenantTable.NAME),
                 state.functions.get(function, FunctionTable.NAME),
                 0,
-                state.sandboxes.get(sandbox, SandboxTable.TOKEN),
+                state.slots.token(slot),
                 state.sandboxId(sandbox),
                 state.workerId(worker),
                 state.workers.get(worker, WorkerTable.NAME),

@@ -18,6 +18,7 @@ import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RequestSlotTable;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.Slots;
 import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
@@ -84,6 +85,7 @@ final class Invocations {
         table.set(invocation, InvocationTable.STATE, QUEUED);
         table.set(invocation, InvocationTable.TOKEN, 0);
         table.set(invocation, InvocationTable.SANDBOX, NONE);
+        table.set(invocation, InvocationTable.SANDBOX_SLOT, 0);
         table.set(invocation, InvocationTable.REVOKING, 0);
         final int function = table.get(invocation, InvocationTable.FUNCTION);
         countQueued(function, 1);
@@ -137,9 +139,10 @@ final class Invocations {
         final long counter = cell.get(CellTable.TOKEN_COUNTER) + 1;
         cell.set(CellTable.TOKEN_COUNTER, counter);
         final long token = CellIds.token(state.cellEpoch(), counter);
-        core.sandboxes.grant(sandbox, invocation, token);
+        final int slot = core.sandboxes.grant(sandbox, invocation, token);
         table.set(invocation, InvocationTable.STATE, PLACED);
         table.set(invocation, InvocationTable.SANDBOX, sandbox);
+        table.set(invocation, InvocationTable.SANDBOX_SLOT, Slots.numberOf(slot));
         table.set(invocation, InvocationTable.TOKEN, token);
         table.set(invocation, InvocationTable.KIND, kind.value());
         table.set(invocation, InvocationTable.GRANTED_AT_NS, state.nowNs());
@@ -271,6 +274,7 @@ final class Invocations {
                 state.sandboxes.get(sandbox, SandboxTable.WORKER),
                 kind,
                 state.sandboxId(sandbox),
+                table.get(invocation, InvocationTable.SANDBOX_SLOT),
                 table.get(invocation, InvocationTable.TOKEN));
     }
 
@@ -292,7 +296,7 @@ final class Invocations {
     }
 
     private void stopSandbox(final int invocation) {
-        core.sandboxes.stop(table.get(invocation, InvocationTable.SANDBOX));
+        core.shared.retire(table.get(invocation, InvocationTable.SANDBOX));
     }
 
     /** Without mayWait it waits only as long as the workers of recalled bookings may take. */
@@ -444,6 +448,13 @@ final class Invocations {
         }
         core.observer.ended(invocation, end);
         close(invocation);
+    }
+
+    /** The holder of a slot, if there is one, is told that nothing is known of its run. */
+    void lose(final int holder) {
+        if (holder != NONE) {
+            finish(holder, InvocationState.LOST, table.get(holder, InvocationTable.TOKEN));
+        }
     }
 
     /** A booking is over. Its runs are counted as its worker tells of them. */

@@ -51,6 +51,21 @@ public final class OperatorRequests {
         }
     }
 
+    /** Sets how many calls a sandbox of a function takes at once (rule 52). */
+    public record SetPerSandbox(
+            long sessionId, long correlationId, String tenant, String name, int perSandbox)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(90, timestampNs).add(sessionId).add(correlationId).add(tenant).add(name);
+            log.digest.add(perSandbox);
+            if (!log.core.epochs.refuses(sessionId, correlationId)) {
+                log.core.operators.setPerSandbox(
+                        sessionId, correlationId, tenant, name, perSandbox);
+            }
+        }
+    }
+
     /** Deletes a function. */
     public record DeleteFunction(long sessionId, long correlationId, String tenant, String name)
             implements IngressMessage {

@@ -24,6 +24,7 @@ import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
@@ -125,23 +126,52 @@ final class Operators {
             final String tenant,
             final String name,
             final BookingMode mode) {
+        final boolean isValid = mode != null && mode.value() <= BookingMode.OFF.value();
+        set(
+                sessionId,
+                correlationId,
+                core.functionService.find(tenant, name),
+                isValid,
+                function -> {
+                    state.functions.set(function, FunctionTable.BOOKING_MODE, mode.value());
+                    for (int v = function; v != NONE; v = state.versions.nextLive(v)) {
+                        core.recalls.endUnwanted(v);
+                    }
+                });
+    }
+
+    void setPerSandbox(
+            final long sessionId,
+            final long correlationId,
+            final String tenant,
+            final String name,
+            final int slots) {
+        set(
+                sessionId,
+                correlationId,
+                core.functionService.find(tenant, name),
+                Limits.isIn(slots, 1, Limits.MAX_PER_SANDBOX),
+                function -> core.functionService.setPerSandbox(function, slots));
+    }
+
+    /** Changes a setting that came with feature level 2, and answers. */
+    private void set(
+            final long sessionId,
+            final long correlationId,
+            final int function,
+            final boolean isValid,
+            final IntConsumer change) {
         if (isRefused(sessionId, correlationId)) {
             return;
         }
-        final int function = core.functionService.find(tenant, name);
         if (!state.level.isAtLeast(2)) {
             answer(sessionId, correlationId, 0, 0, RejectReason.UNSUPPORTED_VERSION);
-        } else if (mode == null || mode.value() > BookingMode.OFF.value()) {
+        } else if (!isValid || function != NONE && state.functions.isVersion(function)) {
             answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
         } else if (function == NONE) {
             answer(sessionId, correlationId, 0, 0, RejectReason.UNKNOWN_FUNCTION);
-        } else if (state.functions.isVersion(function)) {
-            answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
         } else {
-            state.functions.set(function, FunctionTable.BOOKING_MODE, mode.value());
-            for (int v = function; v != NONE; v = state.versions.nextLive(v)) {
-                core.recalls.endUnwanted(v);
-            }
+            change.accept(function);
             answer(
                     sessionId,
                     correlationId,

@@ -15,6 +15,8 @@ final class PlacementCore {
     final StartFailures startFailures = new StartFailures(this);
     final WorkerCommands commands;
     final Sandboxes sandboxes;
+    final SharedSandboxes shared;
+    final SharedEviction sharedEviction;
     final ProvisionedConcurrency provisioned;
     final KeepAlive keepAlive;
     final Eviction eviction;
@@ -56,6 +58,8 @@ final class PlacementCore {
         this.simulated = simulated;
         commands = new WorkerCommands(this);
         sandboxes = new Sandboxes(this);
+        shared = new SharedSandboxes(this);
+        sharedEviction = new SharedEviction(this);
         provisioned = new ProvisionedConcurrency(this);
         keepAlive = new KeepAlive(this);
         eviction = new Eviction(this);

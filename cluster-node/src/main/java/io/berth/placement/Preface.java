@@ -46,9 +46,14 @@ public interface Preface {
         }
     }
 
-    /** The bookings of one function. */
+    /** The bookings of one function, and the slots of its sandboxes. */
     record FunctionBookings(
-            long functionId, BookingMode mode, boolean allowed, int held, int running) {}
+            long functionId,
+            BookingMode mode,
+            boolean allowed,
+            int held,
+            int running,
+            int perSandbox) {}
 
     /** The bookings of each function of a page. */
     record OfFunctions(List<FunctionBookings> functions) implements Preface {
@@ -56,7 +61,7 @@ public interface Preface {
         public void digest(final StateDigest digest) {
             for (final FunctionBookings one : functions) {
                 digest.add(one.functionId).add(one.mode.value()).add(one.allowed);
-                digest.add(one.held).add(one.running);
+                digest.add(one.held).add(one.running).add(one.perSandbox);
             }
         }
 

@@ -122,15 +122,19 @@ final class ProvisionedConcurrency {
     /** A slot is about to be granted: beyond what is provisioned it is a spill-over. */
     void beforeGrant(final int function) {
         final int wanted = functions.get(function, FunctionTable.PROVISIONED);
-        if (wanted > 0 && functions.get(function, FunctionTable.IN_FLIGHT) >= wanted) {
+        if (wanted > 0
+                && functions.get(function, FunctionTable.IN_FLIGHT)
+                        >= wanted * functions.perSandbox(function)) {
             functions.add(function, FunctionTable.SPILL_OVERS, 1);
         }
     }
 
-    /** Whether the function has provisioned sandboxes, and holds more slots than these. */
+    /** Whether the function has provisioned sandboxes, and holds more slots than these have. */
     boolean isExceeded(final int function) {
         final int wanted = functions.get(function, FunctionTable.PROVISIONED);
-        return wanted > 0 && functions.get(function, FunctionTable.IN_FLIGHT) > wanted;
+        return wanted > 0
+                && functions.get(function, FunctionTable.IN_FLIGHT)
+                        > wanted * functions.perSandbox(function);
     }
 
     // ---- counts
@@ -149,7 +153,9 @@ final class ProvisionedConcurrency {
         final int current = sandboxes.get(sandbox, SandboxTable.STATE);
         final boolean isLost =
                 core.sandboxes.lacksLabels(sandbox) && !core.sandboxes.isFormer(sandbox);
-        if (isLost || isLeaving(sandboxes.get(sandbox, SandboxTable.WORKER))) {
+        if (isLost
+                || sandboxes.get(sandbox, SandboxTable.RETIRING) == 1
+                || isLeaving(sandboxes.get(sandbox, SandboxTable.WORKER))) {
             return 0;
         }
         if (current == SandboxTable.STARTING) {
@@ -396,8 +402,9 @@ final class ProvisionedConcurrency {
         final int missing =
                 functions.get(function, FunctionTable.PROVISIONED)
                         - functions.get(function, FunctionTable.KEPT);
-        if (functions.get(function, FunctionTable.EVICTIONS) < missing) {
-            core.eviction.evictFor(function);
+        if (functions.get(function, FunctionTable.EVICTIONS) < missing
+                && core.eviction.evictFor(function) == Eviction.NOT_YET) {
+            core.sharedEviction.retireFor(function);
         }
         functions.set(function, FunctionTable.IN_PROVISION, WAITS_FOR_CAPACITY);
         state.provisionWaiters.addLast(CELL, function);

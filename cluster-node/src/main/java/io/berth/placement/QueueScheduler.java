@@ -361,21 +361,26 @@ final class QueueScheduler {
         if (sandbox == NONE) {
             return false;
         }
-        final boolean isNew = isNew(sandbox);
-        if (!isNew && !mayTakeCapacity(function, isItsTurn)) {
+        final boolean isPaid = isPaid(sandbox);
+        if (!isPaid && !mayTakeCapacity(function, isItsTurn)) {
             return false;
         }
-        if (!isNew) {
+        if (!isPaid) {
             payFor(function, isItsTurn);
         }
         core.invocations.grant(
-                invocation, sandbox, isNew ? PlacementKind.COLD : PlacementKind.QUEUED);
+                invocation, sandbox, isNew(sandbox) ? PlacementKind.COLD : PlacementKind.QUEUED);
         return true;
     }
 
-    /** Its start was paid for, and that was for its first run. */
+    /** No run has ended there yet. */
     private boolean isNew(final int sandbox) {
-        return state.sandboxes.used(sandbox) == 0;
+        return state.sandboxes.get(sandbox, SandboxTable.USES) == state.slots.held(sandbox);
+    }
+
+    /** Its start was paid for its first run, and a call beside others takes no memory. */
+    private boolean isPaid(final int sandbox) {
+        return state.sandboxes.used(sandbox) == 0 || state.slots.held(sandbox) > 0;
     }
 
     /** Only the round of its tenant keeps the function from an idle sandbox of its own. */
@@ -478,8 +483,8 @@ final class QueueScheduler {
     }
 
     /**
-     * @return an idle sandbox for an invocation that has just come, where the limits allow one more
-     *     and nobody waits before it; -1: none.
+     * @return a sandbox for an invocation that has just come, where the limits allow one more and
+     *     nobody waits before it; -1: none.
      */
     int takeOnArrival(final int function, final int zone) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
@@ -487,11 +492,11 @@ final class QueueScheduler {
                 functions.get(function, FunctionTable.QUEUED) == 0
                         && core.limits.mayTakeSlot(function)
                         && hasSlotsForAll(tenant, function)
-                        && core.capacity.mayTake(tenant);
+                        && (core.capacity.mayTake(tenant) || core.warm.mayJoin(function));
         final int sandbox = isFree ? core.warm.take(function, zone) : NONE;
         if (sandbox != NONE
                 && tenants.get(tenant, TenantTable.CAPACITY_WAITERS) > 0
-                && !isNew(sandbox)) {
+                && !isPaid(sandbox)) {
             payFor(function, false);
         }
         return sandbox;

@@ -301,7 +301,9 @@ final class Recalls {
         int oldest = NONE;
         int sandbox = state.workerSandboxes.first(worker);
         for (int i = 0; i < MAX_SANDBOXES && sandbox != NONE; i++) {
-            final int booking = sandboxes.invocation(sandbox);
+            // One booking less leaves a shared sandbox where it is.
+            final int slot = sandboxes.isShared(sandbox) ? NONE : state.slots.first(sandbox);
+            final int booking = slot == NONE ? NONE : state.slots.holder(slot);
             if (booking != NONE
                     && open.isOpen(booking)
                     && !core.provisioned.isHeld(sandbox)
@@ -329,9 +331,11 @@ final class Recalls {
 
     /** The worker can't be told now: for the call another booking is looked for. */
     void outOfReach(final int sandbox) {
-        final int waiting = servedBy(sandbox);
-        if (waiting != NONE) {
-            core.scheduler.mark(invocations.get(waiting, InvocationTable.FUNCTION));
+        for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
+            final int waiting = servedBy(slot);
+            if (waiting != NONE) {
+                core.scheduler.mark(invocations.get(waiting, InvocationTable.FUNCTION));
+            }
         }
     }
 
@@ -357,11 +361,13 @@ final class Recalls {
      * @return how long a booking on the sandbox lasts at least, from its first run.
      */
     long turnNs(final int sandbox) {
+        if (sandbox == NONE) {
+            return TURN_NS;
+        }
         final int busy =
-                sandbox == NONE
-                        ? 0
-                        : functions.get(
-                                sandboxes.get(sandbox, SandboxTable.FUNCTION), FunctionTable.BUSY);
+                functions.get(
+                        sandboxes.get(sandbox, SandboxTable.FUNCTION),
+                        sandboxes.isShared(sandbox) ? FunctionTable.IN_FLIGHT : FunctionTable.BUSY);
         final long shareNs = busy * TURN_OF_ONE_NS;
         return shareNs < TURN_NS ? TURN_NS : shareNs;
     }
@@ -451,8 +457,8 @@ final class Recalls {
      * @return the call for which the holder of the slot is recalled, to be served when it has
      *     ended; -1: none.
      */
-    int servedBy(final int sandbox) {
-        final int holder = sandboxes.invocation(sandbox);
+    int servedBy(final int slot) {
+        final int holder = state.slots.holder(slot);
         return holder != NONE && invocations.get(holder, InvocationTable.RECALL) != 0
                 ? invocations.get(holder, InvocationTable.RECALL_PEER)
                 : NONE;
@@ -540,11 +546,13 @@ final class Recalls {
         }
     }
 
-    /** Ends the booking on a sandbox that must not serve any more. */
+    /** Ends the bookings on a sandbox that must not serve any more. */
     void endOn(final int sandbox) {
-        final int booking = sandboxes.invocation(sandbox);
-        if (booking != NONE && open.isOpen(booking)) {
-            core.invocations.revoke(booking);
+        for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
+            final int booking = state.slots.holder(slot);
+            if (booking != NONE && open.isOpen(booking)) {
+                core.invocations.revoke(booking);
+            }
         }
     }
 }

@@ -218,6 +218,7 @@ final class ResponseCache {
         placed.invocationId = state.invocationId(invocation);
         placed.token = invocations.get(invocation, InvocationTable.TOKEN);
         placed.sandboxId = state.sandboxId(sandbox);
+        placed.sandboxSlot = invocations.get(invocation, InvocationTable.SANDBOX_SLOT);
         placed.workerId = state.workerId(worker);
         placed.incarnation = state.workers.get(worker, WorkerTable.INCARNATION);
         placed.functionId = state.functionId(invocations.get(invocation, InvocationTable.FUNCTION));

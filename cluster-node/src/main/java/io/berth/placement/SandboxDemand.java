@@ -5,6 +5,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.Slots;
 
 /**
  * How many sandboxes a function should start: as many as what waits may be granted, without those
@@ -43,22 +44,38 @@ final class SandboxDemand {
     }
 
     /**
-     * @return those that may be granted, without the sandboxes that start already; 0 or less: none.
+     * @return sandboxes for those that may be granted, without those that start already; 0 or less:
+     *     none.
      */
     long missing(final int function) {
+        return sandboxesFor(function, grantableCalls(function))
+                - functions.get(function, FunctionTable.STARTING);
+    }
+
+    private long grantableCalls(final int function) {
         final long wanted = wantedSlots(function);
         final long grantable = core.limits.grantable(function);
-        return (wanted < grantable ? wanted : grantable)
-                - functions.get(function, FunctionTable.STARTING);
+        return wanted < grantable ? wanted : grantable;
+    }
+
+    private long sandboxesFor(final int function, final long calls) {
+        final int each = functions.perSandbox(function);
+        return each == 1 ? calls : (calls + each - 1) / each;
     }
 
     /**
      * Counts busy sandboxes that are expected free before a start would be done, at most so many;
-     * of those that are booked only the ones that are recalled.
+     * of those that are booked only the ones that are recalled. Of shared ones, the starts that
+     * recalled slots make needless.
      */
     long expectedFree(final int function, final long most) {
-        final long recalled = core.recalls.expected(function, most);
+        final int each = functions.perSandbox(function);
+        final long recalled = core.recalls.expected(function, most * each);
         soonestFreeNs = recalled == 0 ? Long.MAX_VALUE : state.nowNs() + RECALL_NS;
+        if (each > 1) {
+            final long calls = grantableCalls(function);
+            return sandboxesFor(function, calls) - sandboxesFor(function, calls - recalled);
+        }
         final long averageRunNs = functions.get(function, FunctionTable.AVERAGE_RUN_NS);
         if (averageRunNs < 0) {
             return recalled;
@@ -92,7 +109,7 @@ final class SandboxDemand {
                         && freeNs < readyNs
                         && state.isInUse(sandboxes.get(sandbox, SandboxTable.WORKER))
                         && !core.sandboxes.isStale(sandbox)
-                        && !core.bookings.isHeld(sandbox);
+                        && !core.bookings.isBooking(state.slots.holder(Slots.of(sandbox, 0)));
         if (isExpected && freeNs < soonestFreeNs) {
             soonestFreeNs = freeNs;
         }

@@ -6,7 +6,9 @@ import io.berth.schemas.protocol.SandboxState;
 @FunctionalInterface
 public interface SandboxVisitor {
     /**
-     * @param pooled whether an invocation may be given to it at once: idle, its worker ACTIVE.
+     * @param pooled whether an invocation may be given to it at once: it has a free slot, its
+     *     worker is ACTIVE.
+     * @param retiring whether it is shared and takes nothing new.
      */
     void onSandbox(
             long sandboxId,
@@ -15,5 +17,6 @@ public interface SandboxVisitor {
             long workerId,
             int memoryMb,
             SandboxState state,
-            boolean pooled);
+            boolean pooled,
+            boolean retiring);
 }

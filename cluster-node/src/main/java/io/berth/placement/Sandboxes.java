@@ -15,6 +15,7 @@ import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.Slots;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.StartCause;
 import io.berth.schemas.protocol.WorkerState;
@@ -60,6 +61,7 @@ final class Sandboxes {
                 sandbox, SandboxTable.MEMORY_MB, functions.get(function, FunctionTable.MEMORY_MB));
         table.set(sandbox, SandboxTable.WORKER, worker);
         table.set(sandbox, SandboxTable.STATE, STARTING);
+        core.shared.starts(sandbox, function, worker);
         functions.add(function, FunctionTable.SANDBOXES, 1);
         workers.add(worker, WorkerTable.SANDBOXES, 1);
         changeUsedMb(worker, table.get(sandbox, SandboxTable.MEMORY_MB));
@@ -71,7 +73,7 @@ final class Sandboxes {
         table.set(
                 sandbox,
                 SandboxTable.START_COMMAND,
-                core.commands.issue(worker, WorkerCommands.START, state.sandboxId(sandbox), 0));
+                core.commands.issue(worker, WorkerCommands.START, state.sandboxId(sandbox), 0, 0));
         core.observer.starts(sandbox, cause);
     }
 
@@ -81,6 +83,7 @@ final class Sandboxes {
         final boolean isDraining =
                 workers.get(worker, WorkerTable.STATE) == WorkerState.DRAINING.value();
         if (isStale(sandbox)
+                || table.get(sandbox, SandboxTable.RETIRING) == 1
                 || (isDraining && core.workerDrains.mayGo(sandbox))
                 || core.keepAlive.stopsUntilExpected(sandbox)) {
             stop(sandbox);
@@ -136,18 +139,25 @@ final class Sandboxes {
                         != table.get(sandbox, SandboxTable.FUNCTION_VERSION);
     }
 
-    /** Takes an idle sandbox out of the warm pool until its worker is back. */
+    /** No call is given to the sandbox until it is listed again, as when its worker is back. */
     void park(final int sandbox) {
         if (table.get(sandbox, SandboxTable.POOLED) == IN_POOL) {
             state.pool.remove(table.get(sandbox, SandboxTable.FUNCTION), sandbox);
         } else if (table.get(sandbox, SandboxTable.POOLED) == LEAVING) {
             state.leaving.remove(table.get(sandbox, SandboxTable.FUNCTION), sandbox);
+        } else if (core.shared.hasRoom(sandbox)) {
+            state.busy.remove(table.get(sandbox, SandboxTable.FUNCTION), sandbox);
+            state.busy.addLast(table.get(sandbox, SandboxTable.FUNCTION), sandbox);
         }
         table.set(sandbox, SandboxTable.POOLED, 0);
     }
 
-    /** Puts a parked idle sandbox back where its last use belongs. */
+    /** Puts a parked sandbox back, an idle one where its last use belongs. */
     void unpark(final int sandbox) {
+        if (table.isShared(sandbox) && table.get(sandbox, SandboxTable.STATE) == BUSY) {
+            core.shared.relist(sandbox);
+            core.scheduler.mark(table.get(sandbox, SandboxTable.FUNCTION));
+        }
         if (table.get(sandbox, SandboxTable.STATE) != IDLE
                 || table.get(sandbox, SandboxTable.POOLED) == IN_POOL) {
             return;
@@ -187,34 +197,38 @@ final class Sandboxes {
         wakeAt(sandbox, core.keepAlive.nextCheckNs(sandbox));
     }
 
-    /** The slot is granted. */
-    void grant(final int sandbox, final int invocation, final long token) {
+    /**
+     * @return the slot that is granted.
+     */
+    int grant(final int sandbox, final int invocation, final long token) {
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         core.keepAlive.beforeGrant(function, invocation);
         core.provisioned.beforeGrant(function);
-        changeState(sandbox, BUSY);
-        table.set(sandbox, SandboxTable.HELD, 1);
-        table.set(sandbox, SandboxTable.INVOCATION, invocation);
-        table.set(sandbox, SandboxTable.TOKEN, token);
-        // A report from before knows nothing of this grant.
-        table.set(sandbox, SandboxTable.REPORTED_LOSS, 0);
+        if (table.get(sandbox, SandboxTable.HELD) == 0) {
+            changeState(sandbox, BUSY);
+            workers.add(table.get(sandbox, SandboxTable.WORKER), WorkerTable.BUSY, 1);
+        }
+        final int slot = state.slots.hold(sandbox, invocation, token);
         table.set(
                 sandbox,
                 SandboxTable.USES,
                 GreedyDual.oneMore(table.get(sandbox, SandboxTable.USES)));
         table.set(sandbox, SandboxTable.SINCE_NS, state.nowNs());
-        final int worker = table.get(sandbox, SandboxTable.WORKER);
-        workers.add(worker, WorkerTable.BUSY, 1);
         core.limits.changeInFlight(function, 1);
+        if (table.isShared(sandbox)) {
+            core.shared.relist(sandbox);
+        }
+        return slot;
     }
 
     /** The slot is free, by the word of its worker or because nothing can run there any more. */
-    void releaseSlot(final int sandbox) {
-        table.set(sandbox, SandboxTable.HELD, 0);
-        table.set(sandbox, SandboxTable.INVOCATION, NONE);
-        final int worker = table.get(sandbox, SandboxTable.WORKER);
+    void releaseSlot(final int slot) {
+        final int sandbox = Slots.sandboxOf(slot);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
-        workers.add(worker, WorkerTable.BUSY, -1);
+        state.slots.free(slot);
+        if (table.get(sandbox, SandboxTable.HELD) == 0) {
+            workers.add(table.get(sandbox, SandboxTable.WORKER), WorkerTable.BUSY, -1);
+        }
         core.limits.changeInFlight(function, -1);
         core.keepAlive.afterRelease(function);
         core.scheduler.mark(function);
@@ -240,7 +254,7 @@ final class Sandboxes {
         core.observer.goes(sandbox);
         changeState(sandbox, STOPPING);
         cancelTimer(sandbox);
-        core.commands.issue(worker, WorkerCommands.STOP, state.sandboxId(sandbox), 0);
+        core.commands.issue(worker, WorkerCommands.STOP, state.sandboxId(sandbox), 0, 0);
         if (current == STARTING || current == BUSY) {
             // Whoever has counted on it may start another.
             core.scheduler.mark(table.get(sandbox, SandboxTable.FUNCTION));
@@ -255,7 +269,7 @@ final class Sandboxes {
         core.scheduler.mark(table.get(sandbox, SandboxTable.FUNCTION));
     }
 
-    /** The worker is dead: the slot stays counted until nothing can run there (rule 26). */
+    /** The worker is dead: its slots stay counted until nothing can run there (rule 26). */
     void becomeLost(final int sandbox) {
         core.observer.goes(sandbox);
         changeState(sandbox, LOST);
@@ -266,7 +280,7 @@ final class Sandboxes {
                         + state.settings.timeoutMarginNs());
     }
 
-    /** The sandbox is gone; its slot is free. */
+    /** The sandbox is gone; its slots are free. */
     void remove(final int sandbox) {
         core.observer.goes(sandbox);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
@@ -332,9 +346,13 @@ final class Sandboxes {
             startHangs(sandbox);
         } else if (current == IDLE) {
             idleTimeOver(sandbox);
+        } else if (current == BUSY && table.get(sandbox, SandboxTable.RETIRING) == 1) {
+            stop(sandbox);
         } else if (current == LOST) {
-            if (table.get(sandbox, SandboxTable.HELD) == 1) {
-                releaseSlot(sandbox);
+            for (int slot = state.slots.first(sandbox);
+                    slot != NONE;
+                    slot = state.slots.next(slot)) {
+                releaseSlot(slot);
             }
             remove(sandbox);
         }
@@ -380,6 +398,7 @@ final class Sandboxes {
             park(sandbox);
         } else if (current == BUSY) {
             state.busy.remove(function, sandbox);
+            table.set(sandbox, SandboxTable.POOLED, 0);
             core.scheduler.mark(function);
         }
     }

@@ -8,6 +8,7 @@ import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RequestSlotTable;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.Slots;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.InvocationState;
@@ -21,15 +22,16 @@ final class StateWalk {
     static void heldSlots(final PlacementState state, final HeldSlotVisitor visitor) {
         final SandboxTable sandboxes = state.sandboxes;
         for (int i = 0; i < sandboxes.highWater(); i++) {
-            if (sandboxes.isLive(i) && sandboxes.get(i, SandboxTable.HELD) == 1) {
+            final int first = sandboxes.isLive(i) ? state.slots.first(i) : NONE;
+            for (int slot = first; slot != NONE; slot = state.slots.next(slot)) {
                 final int worker = sandboxes.get(i, SandboxTable.WORKER);
-                final int invocation = sandboxes.invocation(i);
+                final int invocation = state.slots.holder(slot);
                 visitor.onHeldSlot(
                         state.workerId(worker),
                         state.workers.get(worker, WorkerTable.INCARNATION),
                         state.sandboxId(i),
-                        0,
-                        sandboxes.get(i, SandboxTable.TOKEN),
+                        Slots.numberOf(slot),
+                        state.slots.token(slot),
                         invocation == NONE ? 0 : state.invocationId(invocation),
                         state.functionId(sandboxes.get(i, SandboxTable.FUNCTION)),
                         SandboxState.get((short) sandboxes.get(i, SandboxTable.STATE)));
@@ -67,6 +69,7 @@ final class StateWalk {
         final SandboxTable table = state.sandboxes;
         for (int i = 0; i < table.highWater(); i++) {
             if (table.isLive(i)) {
+                final int pooled = table.get(i, SandboxTable.POOLED);
                 visitor.onSandbox(
                         state.sandboxId(i),
                         state.functionId(table.get(i, SandboxTable.FUNCTION)),
@@ -74,8 +77,9 @@ final class StateWalk {
                         state.workerId(table.get(i, SandboxTable.WORKER)),
                         table.get(i, SandboxTable.MEMORY_MB),
                         SandboxState.get((short) table.get(i, SandboxTable.STATE)),
-                        table.get(i, SandboxTable.POOLED) == 1
-                                && state.isActive(table.get(i, SandboxTable.WORKER)));
+                        (pooled == SandboxTable.IN_POOL || pooled == SandboxTable.HAS_ROOM)
+                                && state.isActive(table.get(i, SandboxTable.WORKER)),
+                        table.get(i, SandboxTable.RETIRING) == 1);
             }
         }
     }

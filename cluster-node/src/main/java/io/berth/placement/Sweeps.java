@@ -14,7 +14,6 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.SweepKind;
 import io.berth.placement.state.WorkerTable;
-import io.berth.schemas.protocol.InvocationState;
 
 /**
  * Work over many sandboxes or request slots, a bounded number in each entry, with its cursors in
@@ -142,8 +141,7 @@ final class Sweeps {
         if ((what & BACK_IN_POOL) != 0 && state.isActive(worker)) {
             core.sandboxes.unpark(sandbox);
         }
-        if (core.bookings.isHeld(sandbox)
-                && state.isConnected(worker)
+        if (state.isConnected(worker)
                 && (!state.isInUse(worker) || core.sandboxes.isStale(sandbox))) {
             core.recalls.endOn(sandbox);
         }
@@ -186,15 +184,13 @@ final class Sweeps {
      * 26), the rest is dropped.
      */
     private void bury(final int worker, final int sandbox) {
-        final int invocation = sandboxes.invocation(sandbox);
-        final boolean isHeld = sandboxes.get(sandbox, SandboxTable.HELD) == 1;
-        if (isHeld && workers.get(worker, WorkerTable.RELEASE_AT_ONCE) == 1) {
-            core.sandboxes.releaseSlot(sandbox);
-        }
-        if (invocation != NONE) {
-            sandboxes.set(sandbox, SandboxTable.INVOCATION, NONE);
-            core.invocations.finish(
-                    invocation, InvocationState.LOST, sandboxes.get(sandbox, SandboxTable.TOKEN));
+        for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
+            final int invocation = state.slots.holder(slot);
+            state.slots.disown(slot);
+            if (workers.get(worker, WorkerTable.RELEASE_AT_ONCE) == 1) {
+                core.sandboxes.releaseSlot(slot);
+            }
+            core.invocations.lose(invocation);
         }
         if (sandboxes.get(sandbox, SandboxTable.HELD) == 0) {
             core.sandboxes.remove(sandbox);

@@ -56,6 +56,10 @@ final class Versions {
                 functions.get(function, FunctionTable.EXPECTED_START_UP_NS));
         deployments.set(
                 row, DeploymentTable.FORMER_LABELS, functions.get(function, FunctionTable.LABELS));
+        deployments.set(
+                row,
+                DeploymentTable.FORMER_MORE_SLOTS,
+                functions.get(function, FunctionTable.MORE_SLOTS));
     }
 
     /** Settings or aliases of the function are others: its versions follow. */
@@ -105,7 +109,9 @@ final class Versions {
     RejectReason publish(final int base) {
         final FunctionSettings settings = core.functionService.settings(base);
         final int newest = index.newest(base);
-        if (newest != base && core.functionService.isSameSandbox(newest, settings)) {
+        if (newest != base
+                && core.functionService.isSameSandbox(newest, settings)
+                && functions.perSandbox(newest) == functions.perSandbox(base)) {
             return RejectReason.NONE;
         }
         int versions = 0;
@@ -118,6 +124,8 @@ final class Versions {
         }
         final int version = functions.allocate();
         index.addVersion(base, version, number);
+        functions.set(
+                version, FunctionTable.MORE_SLOTS, functions.get(base, FunctionTable.MORE_SLOTS));
         core.functionService.create(
                 version,
                 functions.get(base, FunctionTable.TENANT),
@@ -185,6 +193,12 @@ final class Versions {
             return RejectReason.INVALID_ARGUMENT;
         }
         final FunctionSettings now = core.functionService.settings(base);
+        final int slots =
+                to == base
+                        ? 1
+                                + deployments.get(
+                                        index.deployment(base), DeploymentTable.FORMER_MORE_SLOTS)
+                        : functions.perSandbox(to);
         core.functionService.update(
                 base,
                 to == base
@@ -194,6 +208,7 @@ final class Versions {
                                 core.functionService.settings(to),
                                 now.name(),
                                 now.provisionedConcurrency()));
+        core.functionService.setPerSandbox(base, slots);
         return RejectReason.NONE;
     }
 

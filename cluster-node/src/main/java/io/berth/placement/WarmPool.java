@@ -2,12 +2,13 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.placement.state.IndexList;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
 
-/** Finds the idle sandbox that serves next. */
+/** Finds the started sandbox that serves next. */
 final class WarmPool {
     private static final int MAX_POOL_STEPS = 64;
     private static final int MAX_LOOKED_AT_FOR_ZONE = 32;
@@ -23,33 +24,53 @@ final class WarmPool {
     }
 
     /**
-     * @return the most recently used idle sandbox of the function on an ACTIVE worker, one in the
-     *     zone asked for where it is among the first {@value #MAX_LOOKED_AT_FOR_ZONE}, or -1.
+     * @return the fullest sandbox of the function that has room, else the most recently used idle
+     *     one, or -1. Either is on an ACTIVE worker, and in the zone asked for where such a one is
+     *     among the first {@value #MAX_LOOKED_AT_FOR_ZONE}.
      */
     int take(final int function, final int zone) {
-        final int newest = mostRecentlyUsed(function);
-        if (newest == NONE || zone > Limits.MAX_ZONE) {
-            return newest;
+        final boolean isShared = state.functions.perSandbox(function) > 1;
+        if (isShared && state.slots.isFull()) {
+            return NONE;
         }
-        int sandbox = newest;
-        for (int i = 0; i < MAX_LOOKED_AT_FOR_ZONE && sandbox != NONE; i++) {
+        final int fullest = isShared ? first(state.busy, function) : NONE;
+        final int best = fullest == NONE ? first(state.pool, function) : fullest;
+        if (best == NONE || zone > Limits.MAX_ZONE) {
+            return best;
+        }
+        final IndexList list = fullest == NONE ? state.pool : state.busy;
+        int sandbox = best;
+        for (int i = 0; i < MAX_LOOKED_AT_FOR_ZONE && isListed(sandbox); i++) {
             if (state.workers.get(sandboxes.get(sandbox, SandboxTable.WORKER), WorkerTable.ZONE)
                             == zone
                     && mayServe(sandbox)) {
                 return sandbox;
             }
-            sandbox = state.pool.next(sandbox);
+            sandbox = list.next(sandbox);
         }
-        return newest;
+        return best;
     }
 
-    private int mostRecentlyUsed(final int function) {
+    /** Whether {@link #take} would give a sandbox that is busy already. */
+    boolean mayJoin(final int function) {
+        return state.functions.perSandbox(function) > 1 && hasAny(state.busy, function);
+    }
+
+    /** The busy list goes on with sandboxes that take no call. */
+    private boolean isListed(final int sandbox) {
+        return sandbox != NONE && sandboxes.get(sandbox, SandboxTable.POOLED) != 0;
+    }
+
+    private int first(final IndexList list, final int function) {
         for (int i = 0; i < MAX_POOL_STEPS; i++) {
-            final int sandbox = state.pool.first(function);
-            if (sandbox == NONE || mayServe(sandbox)) {
+            final int sandbox = list.first(function);
+            if (!isListed(sandbox)) {
+                return NONE;
+            }
+            if (mayServe(sandbox)) {
                 return sandbox;
             }
-            if (state.isInUse(sandboxes.get(sandbox, SandboxTable.WORKER))) {
+            if (list == state.pool && state.isInUse(sandboxes.get(sandbox, SandboxTable.WORKER))) {
                 core.sandboxes.stop(sandbox);
             } else {
                 core.workerDrains.bringInLine(sandboxes.get(sandbox, SandboxTable.WORKER));
@@ -69,12 +90,16 @@ final class WarmPool {
      * @return whether one of the first {@value #MAX_POOL_STEPS} could serve now. For inspection.
      */
     boolean hasAny(final int function) {
-        int sandbox = state.pool.first(function);
-        for (int i = 0; i < MAX_POOL_STEPS && sandbox != NONE; i++) {
+        return mayJoin(function) || hasAny(state.pool, function);
+    }
+
+    private boolean hasAny(final IndexList list, final int function) {
+        int sandbox = list.first(function);
+        for (int i = 0; i < MAX_POOL_STEPS && isListed(sandbox); i++) {
             if (mayServe(sandbox)) {
                 return true;
             }
-            sandbox = state.pool.next(sandbox);
+            sandbox = list.next(sandbox);
         }
         return false;
     }

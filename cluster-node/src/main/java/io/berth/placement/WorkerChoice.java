@@ -74,7 +74,9 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
                 return state.candidates.get(candidate);
             }
         }
-        if (passes == 1 && core.simulated.placement() == null) {
+        if (passes == 1
+                && state.functions.perSandbox(function) == 1
+                && core.simulated.placement() == null) {
             misses.add(labels, memoryMb, state.cell.get(CellTable.EVACUATED_ZONES), capacity);
         }
         return NONE;
@@ -148,9 +150,13 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         return capacity.freeMb(candidate) >= memoryMb && mayServe(worker) && isTaken(candidate);
     }
 
-    /** What free memory does not say: whether the worker is one to be avoided as starts failed. */
+    /**
+     * What free memory does not say: whether starts have failed there, or it can't share a sandbox.
+     */
     private boolean isTaken(final int candidate) {
-        return !core.startFailures.isAvoided(function, state.candidates.get(candidate), pass);
+        final int worker = state.candidates.get(candidate);
+        return !core.startFailures.isAvoided(function, worker, pass)
+                && core.shared.mayStartOn(worker, function);
     }
 
     private long inUse(final long zones) {

@@ -59,13 +59,19 @@ final class WorkerCommands {
     /**
      * @return number of the new command.
      */
-    long issue(final int worker, final int kind, final long sandboxId, final long token) {
+    long issue(
+            final int worker,
+            final int kind,
+            final long sandboxId,
+            final int sandboxSlot,
+            final long token) {
         final long number = workers.get(worker, WorkerTable.LAST_COMMAND_ISSUED) + 1;
         final int command = table.allocate();
         workers.set(worker, WorkerTable.LAST_COMMAND_ISSUED, number);
         table.set(command, CommandTable.NUMBER, number);
         table.set(command, CommandTable.KIND, kind);
         table.set(command, CommandTable.SANDBOX_ID, sandboxId);
+        table.set(command, CommandTable.SANDBOX_SLOT, sandboxSlot);
         table.set(command, CommandTable.TOKEN, token);
         table.set(command, CommandTable.WORKER, worker);
         table.set(command, CommandTable.SENT_AT_NS, state.nowNs());
@@ -185,16 +191,20 @@ final class WorkerCommands {
                 // by a stop of it.
                 return sandbox == NONE ? stop : startOf(sandbox);
             case REVOKE:
+                revoke.sandboxSlot = table.get(command, CommandTable.SANDBOX_SLOT);
                 revoke.token = table.get(command, CommandTable.TOKEN);
                 return revoke;
             case CANCEL:
+                cancel.sandboxSlot = table.get(command, CommandTable.SANDBOX_SLOT);
                 cancel.token = table.get(command, CommandTable.TOKEN);
                 return cancel;
             case RECALL:
+                recall.sandboxSlot = table.get(command, CommandTable.SANDBOX_SLOT);
                 recall.token = table.get(command, CommandTable.TOKEN);
                 recall.turnNs = core.recalls.turnNs(sandboxOf(command));
                 return recall;
             case KEEP:
+                keep.sandboxSlot = table.get(command, CommandTable.SANDBOX_SLOT);
                 keep.token = table.get(command, CommandTable.TOKEN);
                 return keep;
             default:
@@ -210,7 +220,7 @@ final class WorkerCommands {
         start.timeoutNs = state.sandboxes.get(sandbox, SandboxTable.TIMEOUT_NS);
         start.startUpNs = functions.get(function, FunctionTable.EXPECTED_START_UP_NS);
         start.memoryMb = state.sandboxes.get(sandbox, SandboxTable.MEMORY_MB);
-        start.sandboxSlots = 1;
+        start.sandboxSlots = state.sandboxes.isShared(sandbox) ? functions.perSandbox(function) : 1;
         start.kind = SandboxKind.get((short) functions.get(function, FunctionTable.KIND));
         start.functionName = functions.get(function, FunctionTable.NAME);
         start.code = functions.get(function, FunctionTable.CODE);

@@ -5,6 +5,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 import io.berth.placement.WorkerRequests.WorkerEvent;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.Slots;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RefuseReason;
@@ -44,7 +45,7 @@ final class WorkerEventHandler {
         }
         final int sandbox = state.findSandbox(worker, event.sandboxId);
         if (sandbox == NONE
-                || event.sandboxSlot != 0
+                || !state.slots.isPossible(sandbox, event.sandboxSlot)
                 || event.kind == null
                 || !apply(sandbox, event)) {
             state.countIgnored();
@@ -68,48 +69,40 @@ final class WorkerEventHandler {
     }
 
     private boolean apply(final int sandbox, final WorkerEvent event) {
-        final long token = event.token;
-        final long durationNs = event.durationNs;
         switch (event.kind) {
             case STARTED:
-                return started(sandbox, durationNs);
+                return started(sandbox, event.durationNs);
             case START_FAILED:
                 return startFailed(sandbox);
             case STOPPED:
                 stopped(sandbox);
                 return true;
-            case COMPLETED:
-                return isHolder(sandbox, token)
-                        && ended(sandbox, InvocationState.COMPLETED, durationNs);
-            case FAILED:
-                return isHolder(sandbox, token)
-                        && ended(sandbox, InvocationState.FAILED, durationNs);
-            case TIMED_OUT:
-                return isHolder(sandbox, token)
-                        && ended(sandbox, InvocationState.TIMED_OUT, durationNs);
-            case CANCELLED:
-                return isHolder(sandbox, token)
-                        && ended(sandbox, InvocationState.CANCELLED, durationNs);
-            case REFUSED:
-                return isHolder(sandbox, token) && refused(sandbox, event.refuseReason);
-            case REVOKED:
-                return isHolder(sandbox, token) && returned(sandbox);
-            case STUCK:
-                return isHolder(sandbox, token) && stuck(sandbox);
-            case BOOKING_ENDED:
-                return isHolder(sandbox, token) && bookingEnded(sandbox, durationNs, false);
-            case BOOKING_TIMED_OUT:
-                return isHolder(sandbox, token) && bookingEnded(sandbox, durationNs, true);
-            case BOOKING_RUNS:
-                return isHolder(sandbox, token) && core.bookings.runs(sandbox);
             default:
-                return false;
+                final int slot = Slots.of(sandbox, event.sandboxSlot);
+                return isHolder(slot, event.token) && applyToSlot(slot, event);
         }
     }
 
-    private boolean isHolder(final int sandbox, final long token) {
-        return sandboxes.get(sandbox, SandboxTable.HELD) == 1
-                && sandboxes.get(sandbox, SandboxTable.TOKEN) == token;
+    private boolean applyToSlot(final int slot, final WorkerEvent event) {
+        final long durationNs = event.durationNs;
+        return switch (event.kind) {
+            case COMPLETED -> ended(slot, InvocationState.COMPLETED, durationNs);
+            case FAILED -> ended(slot, InvocationState.FAILED, durationNs);
+            case TIMED_OUT -> ended(slot, InvocationState.TIMED_OUT, durationNs);
+            case CANCELLED -> ended(slot, InvocationState.CANCELLED, durationNs);
+            case REFUSED -> refused(slot, event.refuseReason);
+            case REVOKED -> returned(slot);
+            case STUCK -> stuck(slot);
+            case BOOKING_ENDED -> bookingEnded(slot, durationNs, false);
+            case BOOKING_TIMED_OUT -> bookingEnded(slot, durationNs, true);
+            case BOOKING_RUNS -> core.bookings.runs(slot);
+            case RETIRING -> retiring(Slots.sandboxOf(slot));
+            default -> false;
+        };
+    }
+
+    private boolean isHolder(final int slot, final long token) {
+        return state.slots.isHeld(slot) && state.slots.token(slot) == token;
     }
 
     private boolean started(final int sandbox, final long durationNs) {
@@ -149,41 +142,44 @@ final class WorkerEventHandler {
 
     /** The sandbox is gone. A run's end is an event before this one, so a holder never began. */
     private void stopped(final int sandbox) {
-        final int invocation = sandboxes.invocation(sandbox);
-        if (sandboxes.get(sandbox, SandboxTable.HELD) == 1) {
-            core.sandboxes.releaseSlot(sandbox);
-        }
-        if (invocation != NONE) {
-            core.invocations.returned(invocation);
+        for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
+            final int invocation = state.slots.holder(slot);
+            core.sandboxes.releaseSlot(slot);
+            if (invocation != NONE) {
+                core.invocations.returned(invocation);
+            }
         }
         core.sandboxes.remove(sandbox);
     }
 
-    private boolean ended(final int sandbox, final InvocationState end, final long durationNs) {
+    private boolean ended(final int slot, final InvocationState end, final long durationNs) {
+        final int sandbox = Slots.sandboxOf(slot);
+        final int invocation = state.slots.holder(slot);
+        final long token = state.slots.token(slot);
         core.observer.ran(sandbox, 1, durationNs);
-        final int invocation = sandboxes.invocation(sandbox);
         if (end == InvocationState.COMPLETED || end == InvocationState.FAILED) {
             core.functionService.runTook(sandboxes.get(sandbox, SandboxTable.FUNCTION), durationNs);
         }
-        core.sandboxes.releaseSlot(sandbox);
+        core.sandboxes.releaseSlot(slot);
         if (invocation != NONE) {
-            core.invocations.finish(invocation, end, sandboxes.get(sandbox, SandboxTable.TOKEN));
+            core.invocations.finish(invocation, end, token);
         }
         if (end == InvocationState.TIMED_OUT) {
-            core.sandboxes.stop(sandbox);
+            core.shared.retire(sandbox);
         } else {
             serveAgain(sandbox);
         }
         return true;
     }
 
-    private boolean bookingEnded(final int sandbox, final long lastRun, final boolean isTimedOut) {
-        final int waiting = core.recalls.servedBy(sandbox);
-        if (!core.bookings.ended(sandbox, lastRun, isTimedOut)) {
+    private boolean bookingEnded(final int slot, final long lastRun, final boolean isTimedOut) {
+        final int sandbox = Slots.sandboxOf(slot);
+        final int waiting = core.recalls.servedBy(slot);
+        if (!core.bookings.ended(slot, lastRun, isTimedOut)) {
             return false;
         }
         if (isTimedOut) {
-            core.sandboxes.stop(sandbox);
+            core.shared.retire(sandbox);
         } else {
             serveAgain(sandbox);
         }
@@ -193,33 +189,39 @@ final class WorkerEventHandler {
 
     /** Only a sandbox that was BUSY goes back to the pool; one that was stuck is stopped. */
     private void serveAgain(final int sandbox) {
-        if (sandboxes.get(sandbox, SandboxTable.STATE) == SandboxTable.BUSY) {
-            core.sandboxes.becomeIdle(sandbox);
-        } else {
+        if (sandboxes.get(sandbox, SandboxTable.STATE) != SandboxTable.BUSY) {
             core.sandboxes.stop(sandbox);
+        } else if (sandboxes.get(sandbox, SandboxTable.HELD) == 1) {
+            core.shared.relist(sandbox);
+        } else {
+            core.sandboxes.becomeIdle(sandbox);
         }
     }
 
-    private boolean refused(final int sandbox, final RefuseReason reason) {
+    private boolean refused(final int slot, final RefuseReason reason) {
+        final int sandbox = Slots.sandboxOf(slot);
         if (reason == RefuseReason.UNKNOWN_SANDBOX || reason == RefuseReason.BUSY) {
             // What the worker holds and what the state holds differ: this sandbox serves no one
             // again.
-            state.countRepair();
-            final int invocation = sandboxes.invocation(sandbox);
-            core.sandboxes.releaseSlot(sandbox);
-            core.sandboxes.stop(sandbox);
+            if (sandboxes.get(sandbox, SandboxTable.RETIRING) == 0) {
+                state.countRepair();
+            }
+            final int invocation = state.slots.holder(slot);
+            core.sandboxes.releaseSlot(slot);
+            core.shared.retire(sandbox);
             if (invocation != NONE) {
                 core.invocations.returned(invocation);
             }
             return true;
         }
-        return returned(sandbox);
+        return returned(slot);
     }
 
-    private boolean returned(final int sandbox) {
-        final int invocation = sandboxes.invocation(sandbox);
-        final int waiting = core.recalls.servedBy(sandbox);
-        core.sandboxes.releaseSlot(sandbox);
+    private boolean returned(final int slot) {
+        final int sandbox = Slots.sandboxOf(slot);
+        final int invocation = state.slots.holder(slot);
+        final int waiting = core.recalls.servedBy(slot);
+        core.sandboxes.releaseSlot(slot);
         if (invocation != NONE) {
             core.invocations.returned(invocation);
         }
@@ -228,17 +230,24 @@ final class WorkerEventHandler {
         return true;
     }
 
-    private boolean stuck(final int sandbox) {
-        final int invocation = sandboxes.invocation(sandbox);
-        if (sandboxes.get(sandbox, SandboxTable.STATE) == SandboxTable.STUCK) {
+    private boolean stuck(final int slot) {
+        final int sandbox = Slots.sandboxOf(slot);
+        final int invocation = state.slots.holder(slot);
+        if (sandboxes.get(sandbox, SandboxTable.STATE) == SandboxTable.STUCK
+                && invocation == NONE) {
             return false;
         }
         core.sandboxes.becomeStuck(sandbox);
-        sandboxes.set(sandbox, SandboxTable.INVOCATION, NONE);
-        if (invocation != NONE) {
-            core.invocations.finish(
-                    invocation, InvocationState.LOST, sandboxes.get(sandbox, SandboxTable.TOKEN));
+        state.slots.disown(slot);
+        core.invocations.lose(invocation);
+        return true;
+    }
+
+    private boolean retiring(final int sandbox) {
+        if (!sandboxes.isShared(sandbox)) {
+            return false;
         }
+        core.shared.retire(sandbox);
         return true;
     }
 }

@@ -7,9 +7,9 @@ import io.berth.placement.WorkerRequests.WorkerReport;
 import io.berth.placement.WorkerRequests.WorkerReportSlot;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.Slots;
 import io.berth.placement.state.SweepKind;
 import io.berth.placement.state.WorkerTable;
-import io.berth.schemas.protocol.InvocationState;
 
 /**
  * Reports of what a worker holds, judged only for what their numbers cover and only when whole
@@ -62,15 +62,17 @@ final class WorkerReports {
     void keep(final int worker, final WorkerReportSlot slot) {
         final int sandbox = state.findSandbox(worker, slot.sandboxId());
         if (sandbox == NONE) {
-            stopUnknown(worker, slot.sandboxId());
-        } else if (slot.sandboxSlot() != 0) {
+            if (slot.sandboxSlot() == 0 || !state.level.isAtLeast(2)) {
+                stopUnknown(worker, slot.sandboxId());
+            }
+        } else if (!state.slots.isPossible(sandbox, slot.sandboxSlot())) {
             state.countIgnored();
         } else {
             sandboxes.set(
                     sandbox,
                     SandboxTable.REPORT_STAMP,
                     workers.get(worker, WorkerTable.REPORT_STAMP));
-            keep(sandbox, slot.lastToken(), slot.runningToken());
+            keep(Slots.of(sandbox, slot.sandboxSlot()), slot.lastToken(), slot.runningToken());
         }
     }
 
@@ -79,16 +81,16 @@ final class WorkerReports {
      * sandbox entries later, when this run may have ended and the next one be granted: so what the
      * report says is kept as what follows from it. A loss is that of the holder of now.
      */
-    private void keep(final int sandbox, final long lastToken, final long runningToken) {
-        final boolean isHeld = sandboxes.get(sandbox, SandboxTable.HELD) == 1;
+    private void keep(final int slot, final long lastToken, final long runningToken) {
+        final boolean isHeld = state.slots.isHeld(slot);
         final boolean isAsHeld =
-                runningToken != 0
-                        && isHeld
-                        && sandboxes.get(sandbox, SandboxTable.TOKEN) == runningToken;
-        final boolean isLost =
-                isHeld && !isAsHeld && lastToken >= sandboxes.get(sandbox, SandboxTable.TOKEN);
-        sandboxes.set(sandbox, SandboxTable.REPORTED_RUN, runningToken != 0 && !isAsHeld ? 1 : 0);
-        sandboxes.set(sandbox, SandboxTable.REPORTED_LOSS, isLost ? 1 : 0);
+                runningToken != 0 && isHeld && state.slots.token(slot) == runningToken;
+        final boolean isStrange = runningToken != 0 && !isAsHeld;
+        if (isStrange || Slots.numberOf(slot) == 0) {
+            sandboxes.set(Slots.sandboxOf(slot), SandboxTable.REPORTED_RUN, isStrange ? 1 : 0);
+        }
+        state.slots.setReportedLost(
+                slot, isHeld && !isAsHeld && lastToken >= state.slots.token(slot));
     }
 
     /** A new report: what an older one said is in no way of this one. */
@@ -120,7 +122,7 @@ final class WorkerReports {
                     SandboxTable.REPORT_STAMP,
                     workers.get(ofWorker, WorkerTable.REPORT_STAMP));
             sandboxes.set(sandbox, SandboxTable.REPORTED_RUN, 0);
-            sandboxes.set(sandbox, SandboxTable.REPORTED_LOSS, 0);
+            state.slots.setReportedLost(Slots.of(sandbox, 0), false);
         }
     }
 
@@ -128,7 +130,7 @@ final class WorkerReports {
     private void stopUnknown(final int worker, final long sandboxId) {
         state.countRepair();
         if (!workers.isOverfull(worker)) {
-            core.commands.issue(worker, WorkerCommands.STOP, sandboxId, 0);
+            core.commands.issue(worker, WorkerCommands.STOP, sandboxId, 0, 0);
         }
     }
 
@@ -148,36 +150,37 @@ final class WorkerReports {
         if (sandboxes.get(sandbox, SandboxTable.REPORT_STAMP)
                 != workers.get(ofWorker, WorkerTable.REPORT_STAMP)) {
             gone(sandbox);
-        } else if (sandboxes.get(sandbox, SandboxTable.HELD) == 1
-                && sandboxes.get(sandbox, SandboxTable.REPORTED_LOSS) == 1) {
-            lose(sandbox);
-            repairByStop(sandbox);
-        } else if (sandboxes.get(sandbox, SandboxTable.REPORTED_RUN) == 1) {
+        } else if (lose(sandbox, false) || sandboxes.get(sandbox, SandboxTable.REPORTED_RUN) == 1) {
             repairByStop(sandbox);
         }
     }
 
     private void gone(final int sandbox) {
         state.countRepair();
-        lose(sandbox);
+        lose(sandbox, true);
         core.sandboxes.remove(sandbox);
     }
 
-    private void lose(final int sandbox) {
-        final int invocation = sandboxes.invocation(sandbox);
-        if (sandboxes.get(sandbox, SandboxTable.HELD) == 1) {
-            core.sandboxes.releaseSlot(sandbox);
+    /**
+     * @return whether any slot was lost: all that are held, or those of which the report says so.
+     */
+    private boolean lose(final int sandbox, final boolean all) {
+        boolean isAnyLost = false;
+        for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
+            if (all || state.slots.isReportedLost(slot)) {
+                final int invocation = state.slots.holder(slot);
+                core.sandboxes.releaseSlot(slot);
+                core.invocations.lose(invocation);
+                isAnyLost = true;
+            }
         }
-        if (invocation != NONE) {
-            core.invocations.finish(
-                    invocation, InvocationState.LOST, sandboxes.get(sandbox, SandboxTable.TOKEN));
-        }
+        return isAnyLost;
     }
 
     private void repairByStop(final int sandbox) {
         if (sandboxes.get(sandbox, SandboxTable.STATE) != SandboxTable.STOPPING) {
             state.countRepair();
-            core.sandboxes.stop(sandbox);
+            core.shared.retire(sandbox);
         }
     }
 }

@@ -37,6 +37,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetLeaseEncoder;
+import io.berth.schemas.protocol.SetPerSandboxEncoder;
 import io.berth.schemas.protocol.SetPolicyEncoder;
 import io.berth.schemas.protocol.SetTenantEncoder;
 import io.berth.schemas.protocol.StartProblemEncoder;
@@ -245,6 +246,15 @@ final class InboundSamples {
                                 .wrapAndApplyHeader(buffer(), 0, HEADER)
                                 .correlationId(1)
                                 .leaseNs(2)));
+        samples.put(
+                "setPerSandbox",
+                bytes(
+                        new SetPerSandboxEncoder()
+                                .wrapAndApplyHeader(buffer(), 0, HEADER)
+                                .correlationId(1)
+                                .perSandbox(8)
+                                .tenant("t")
+                                .name("f")));
         samples.put(
                 "setBookings",
                 bytes(

@@ -299,7 +299,7 @@ class IngressAdapterTest {
 
     @Test
     void shouldPassOnOnlyDefinedEventKindsAndReasons() {
-        assertKindsAndReasons(WorkerEventKind.BOOKING_RUNS);
+        assertKindsAndReasons(WorkerEventKind.RETIRING);
         adapter.featureLevel(FeatureLevel.FIRST);
         assertKindsAndReasons(WorkerEventKind.DRAINING);
     }

@@ -77,7 +77,8 @@ class BookingOperatorTest {
         restart();
 
         assertEquals(
-                new Preface.FunctionBookings(function, BookingMode.AUTO, true, 2, 1), described());
+                new Preface.FunctionBookings(function, BookingMode.AUTO, true, 2, 1, 1),
+                described());
         assertEquals(
                 new Preface.OfStatus(2, 1, 6, 6, 0),
                 preface(new QueryStatus(Cell.ADMIN, 1), "statusReply"));
@@ -152,7 +153,8 @@ class BookingOperatorTest {
         assertEquals(last.longArg(6), cell.out.last("placed").longArg(6), "the sandbox stays");
         assertFalse(BookingMark.isBooking(cell.out.last("placed").longArg(13)));
         assertEquals(
-                new Preface.FunctionBookings(function, BookingMode.OFF, false, 99, 0), described());
+                new Preface.FunctionBookings(function, BookingMode.OFF, false, 99, 0, 1),
+                described());
     }
 
     @Test

@@ -132,7 +132,7 @@ class LoadedCopyTest {
         final int worker = CellIds.index(first.id);
         final WorkerCommands commands = cell.machine.core.commands;
         for (int i = 0; i < 2_600; i++) {
-            commands.issue(worker, WorkerCommands.STOP, 1L << 20 | i, 0);
+            commands.issue(worker, WorkerCommands.STOP, 1L << 20 | i, 0, 0);
         }
         assertTrue(cell.machine.core.state.workers.isOverfull(worker));
         first.applyAll();

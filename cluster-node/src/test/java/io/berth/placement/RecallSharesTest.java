@@ -162,7 +162,7 @@ class RecallSharesTest {
         final Random random = new Random(seed);
         final long function = begin(slots, clientCount);
         cell.machine.forEachSandbox(
-                (id, functionId, version, workerId, memoryMb, state, isPooled) -> {
+                (id, functionId, version, workerId, memoryMb, state, isPooled, isRetiring) -> {
                     if (slow.size() < slowCount) {
                         slow.add(id);
                     }

@@ -149,6 +149,7 @@ final class BookingInvariants {
                 endsByItself
                         || state.deadlines.isSet(DeadlineQueue.INVOCATION, i)
                         || state.sandboxes.get(sandbox, SandboxTable.STATE) != SandboxTable.BUSY
+                        || state.sandboxes.get(sandbox, SandboxTable.RETIRING) == 1
                         || state.workers.get(worker, WorkerTable.STATE) == WorkerState.DEAD.value(),
                 "a booking that no one ends",
                 i);

@@ -1,6 +1,7 @@
 package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.CommandsEncoder;
+import io.berth.schemas.snapshot.SharedCommandsEncoder;
 
 /** Commands to workers, kept until confirmed. */
 public final class CommandTable extends RecordTable {
@@ -29,6 +30,13 @@ public final class CommandTable extends RecordTable {
 
     /** Next in the list of its worker. */
     static final IntColumn LIST_NEXT = ROW.int32("listNext", NONE);
+
+    static {
+        ROW.sinceLevel2(new SharedCommandsEncoder());
+    }
+
+    /** Number of the slot in the sandbox. */
+    public static final IntColumn SANDBOX_SLOT = ROW.bits("sandboxSlot", 6);
 
     CommandTable() {
         super(ROW);

@@ -42,6 +42,9 @@ public final class DeploymentTable extends RecordTable {
     /** Labels required then, a bit each. */
     public static final LongColumn FORMER_LABELS = ROW.word("formerLabels");
 
+    /** Slots of a sandbox beyond the first then. */
+    public static final IntColumn FORMER_MORE_SLOTS = ROW.bits("formerMoreSlots", 6);
+
     /** Code then. */
     public static final TextColumn FORMER_CODE = ROW.text("formerCode");
 

@@ -233,6 +233,9 @@ public final class FunctionTable extends RecordTable {
     /** As BookingMode. */
     public static final IntColumn BOOKING_MODE = ROW.bits("bookingMode", 2);
 
+    /** Slots of a sandbox beyond the first. */
+    public static final IntColumn MORE_SLOTS = ROW.bits("moreSlots", 6);
+
     static {
         ROW.derived();
     }
@@ -305,5 +308,10 @@ public final class FunctionTable extends RecordTable {
         if (isVersion(function)) {
             add(get(function, BASE), sum, more);
         }
+    }
+
+    /** Slots of a sandbox of the current version. */
+    public int perSandbox(final int function) {
+        return 1 + get(function, MORE_SLOTS);
     }
 }

@@ -127,6 +127,9 @@ public final class InvocationTable extends RecordTable {
     /** 1: the booking was granted beyond the provisioned sandboxes. */
     public static final IntColumn SPILLED = ROW.bits("spilled", 1);
 
+    /** Number of its slot in its sandbox. */
+    public static final IntColumn SANDBOX_SLOT = ROW.bits("sandboxSlot", 6);
+
     static {
         ROW.derived();
     }
@@ -139,5 +142,10 @@ public final class InvocationTable extends RecordTable {
 
     public InvocationTable() {
         super(ROW);
+    }
+
+    /** The slot of a placed invocation. */
+    public int slot(final int invocation) {
+        return Slots.of(get(invocation, SANDBOX), get(invocation, SANDBOX_SLOT));
     }
 }

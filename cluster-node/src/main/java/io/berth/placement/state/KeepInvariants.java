@@ -79,7 +79,7 @@ final class KeepInvariants {
                         && workers.get(worker, WorkerTable.STATE) != WorkerState.DEAD.value()
                         && (workers.get(worker, WorkerTable.LABELS) & labels) == labels;
         final int current = sandboxes.get(sandbox, SandboxTable.STATE);
-        if (!isThere) {
+        if (!isThere || sandboxes.get(sandbox, SandboxTable.RETIRING) == 1) {
             return 0;
         }
         if (current == SandboxTable.STARTING) {

@@ -17,6 +17,7 @@ public final class Limits {
 
     public static final int MAX_WORKER_SANDBOXES = 1 << 16;
     public static final int MAX_ZONE = 63;
+    public static final int MAX_PER_SANDBOX = 64;
 
     /** An Invoke that asks for no zone; so does every number above {@link #MAX_ZONE}. */
     public static final int ANY_ZONE = 255;

@@ -27,6 +27,7 @@ public final class PlacementState {
     public final FunctionTable functions = new FunctionTable();
     public final WorkerTable workers = new WorkerTable();
     public final SandboxTable sandboxes = new SandboxTable();
+    public final Slots slots = sandboxes.slots;
     public final ClientTable clients = new ClientTable();
     public final RequestSlotTable requestSlots = new RequestSlotTable();
     public final InvocationTable invocations = new InvocationTable();

@@ -386,7 +386,7 @@ public class RecordTable {
     }
 
     /** Adds the words of a row without derived columns, then its texts. */
-    public final void digestRecord(final int index, final StateDigest digest) {
+    public void digestRecord(final int index, final StateDigest digest) {
         final long[] chunk = chunks[index >> CHUNK_BITS];
         final int from = (index & CHUNK_MASK) * words;
         digest.add(chunk, from, stateMasks);

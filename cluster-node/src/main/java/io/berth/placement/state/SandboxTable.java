@@ -2,8 +2,9 @@ package io.berth.placement.state;
 
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.snapshot.SandboxesEncoder;
+import io.berth.schemas.snapshot.SharedSandboxesEncoder;
 
-/** Sandboxes, each with one slot. */
+/** Sandboxes. Who holds their slots is asked of {@link Slots}. */
 public final class SandboxTable extends RecordTable {
     static final int REPORT_STAMP_BITS = 10;
     public static final int USES_BITS = 11;
@@ -22,16 +23,21 @@ public final class SandboxTable extends RecordTable {
 
     public static final int LEAVING = 2;
 
+    /** Value of {@link #POOLED} of a busy sandbox that takes further calls. */
+    public static final int HAS_ROOM = 3;
+
     private static final RowLayout ROW = new RowLayout(new SandboxesEncoder());
 
     // Word 0: what is looked at first.
     /** As SandboxState. */
     public static final IntColumn STATE = ROW.bits("state", 3);
 
-    /** 1: the slot is held. */
+    /** 1: a slot is held. */
     public static final IntColumn HELD = ROW.bits("held", 1);
 
-    /** 1: in the warm pool, 2: waits on a draining worker for its replacement. */
+    /**
+     * 1: in the warm pool, 2: waits on a draining worker for its replacement, 3: busy with room.
+     */
     public static final IntColumn POOLED = ROW.bits("pooled", 2);
 
     /** 1: counts as provisioned, 2: and is still starting. */
@@ -44,7 +50,7 @@ public final class SandboxTable extends RecordTable {
     public static final IntColumn REPORTED_RUN = ROW.bits("reportedRun", 1);
 
     /** 1: that report says that the worker knows the holder's token and does not run it. */
-    public static final IntColumn REPORTED_LOSS = ROW.bits("reportedLoss", 1);
+    static final IntColumn REPORTED_LOSS = ROW.bits("reportedLoss", 1);
 
     /** Number of the last report that listed it; 0: none since the last judgement. */
     public static final IntColumn REPORT_STAMP = ROW.bits("reportStamp", REPORT_STAMP_BITS);
@@ -61,6 +67,9 @@ public final class SandboxTable extends RecordTable {
     /** Number of its start command; of one that has not started, which is worth nothing yet. */
     public static final LongColumn START_COMMAND = WORTH;
 
+    /** Its held slots, a bit each; of a shared one that has any, which is not idle. */
+    static final LongColumn HELD_SLOTS = WORTH;
+
     /** Index of its function. */
     public static final IntColumn FUNCTION = ROW.index("function");
 
@@ -74,7 +83,7 @@ public final class SandboxTable extends RecordTable {
     static final IntColumn IDLE_LEFT = ROW.index();
 
     /** Its holder, or -1; of one whose slot is held, which is not idle. */
-    public static final IntColumn INVOCATION = ROW.saved("invocation", IDLE_LEFT);
+    static final IntColumn INVOCATION = ROW.saved("invocation", IDLE_LEFT);
 
     /** Right child in that tree. */
     static final IntColumn IDLE_RIGHT = ROW.index();
@@ -94,7 +103,7 @@ public final class SandboxTable extends RecordTable {
     /** Next in the list of its worker. */
     static final IntColumn WORKER_NEXT = ROW.index("workerNext");
 
-    /** Last fencing token granted on the slot; 0: none. */
+    /** Last fencing token granted on any of its slots; 0: none. */
     public static final LongColumn TOKEN = ROW.word("token");
 
     /** When it became idle, or was granted. */
@@ -122,11 +131,33 @@ public final class SandboxTable extends RecordTable {
     /** Where its deadline is in the heap. */
     public static final IntColumn DEADLINE_PLACE = ROW.index();
 
+    static {
+        ROW.sinceLevel2(new SharedSandboxesEncoder());
+    }
+
+    /** 1: it has several slots. */
+    public static final IntColumn SHARED = ROW.bits("shared", 1);
+
+    /** 1: a shared one that takes nothing new, and is stopped when its last slot is free. */
+    public static final IntColumn RETIRING = ROW.bits("retiring", 1);
+
     /** Reports of a worker are numbered up to this, then from 1 again. */
     public static final int MAX_REPORT_STAMP = (1 << REPORT_STAMP_BITS) - 1;
 
+    final Slots slots = new Slots(this);
+
     public SandboxTable() {
         super(ROW);
+    }
+
+    @Override
+    public void digestRecord(final int index, final StateDigest digest) {
+        super.digestRecord(index, digest);
+        slots.digest(index, digest);
+    }
+
+    public boolean isShared(final int index) {
+        return get(index, SHARED) == 1;
     }
 
     /**

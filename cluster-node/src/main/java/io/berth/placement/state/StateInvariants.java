@@ -77,6 +77,7 @@ public final class StateInvariants {
     private void checkAll() {
         checkTables();
         checkSandboxes();
+        new SlotInvariants(state).check();
         checkFunctions();
         checkTenants();
         state.versions.check();
@@ -123,7 +124,7 @@ public final class StateInvariants {
     private void checkSandbox(final int i) {
         final int current = sandboxes.get(i, SandboxTable.STATE);
         final int worker = sandboxes.get(i, SandboxTable.WORKER);
-        final int invocation = sandboxes.invocation(i);
+
         final boolean isHeld = sandboxes.get(i, SandboxTable.HELD) == 1;
         holds(workers.isLive(worker), "worker of a sandbox is gone, sandbox", i);
         holds(
@@ -134,36 +135,14 @@ public final class StateInvariants {
                 current >= SandboxTable.STARTING && current <= SandboxTable.STUCK,
                 "state of a sandbox",
                 i);
-        holds(
-                !isHeld || sandboxes.get(i, SandboxTable.TOKEN) != 0,
-                "a held slot without a token",
-                i);
+
         if (current == SandboxTable.BUSY) {
-            holds(isHeld && invocation != NONE, "a BUSY sandbox without a holder", i);
+            holds(isHeld, "a BUSY sandbox without a holder", i);
         }
         if (current == SandboxTable.STARTING || current == SandboxTable.IDLE) {
-            holds(!isHeld && invocation == NONE, "a free sandbox with a holder", i);
+            holds(!isHeld, "a free sandbox with a holder", i);
         }
-        if (invocation != NONE) {
-            holds(isHeld, "a holder without a held slot", i);
-            holds(invocations.isLive(invocation), "the holder is gone, sandbox", i);
-            holds(
-                    invocations.get(invocation, InvocationTable.SANDBOX) == i,
-                    "slot with two holders, sandbox",
-                    i);
-            holds(
-                    invocations.get(invocation, InvocationTable.TOKEN)
-                            == sandboxes.get(i, SandboxTable.TOKEN),
-                    "token of the holder, sandbox",
-                    i);
-        }
-        if (isHeld && invocation == NONE) {
-            final boolean isCountedOnly =
-                    current == SandboxTable.LOST
-                            || current == SandboxTable.STUCK
-                            || current == SandboxTable.STOPPING;
-            holds(isCountedOnly, "a held slot that no one owns, sandbox", i);
-        }
+
         if (current == SandboxTable.LOST) {
             holds(
                     workers.get(worker, WorkerTable.STATE) == WorkerState.DEAD.value(),
@@ -193,7 +172,7 @@ public final class StateInvariants {
             if (sandboxes.isLive(i)) {
                 final int function = sandboxes.get(i, SandboxTable.FUNCTION);
                 counts[sandboxes.get(i, SandboxTable.STATE)][function]++;
-                counts[0][function] += sandboxes.get(i, SandboxTable.HELD);
+                counts[0][function] += state.slots.held(i);
             }
         }
         final int[] queued = new int[functions.highWater()];
@@ -394,7 +373,11 @@ public final class StateInvariants {
                     i);
             final int sandbox = invocations.get(i, InvocationTable.SANDBOX);
             holds(sandboxes.isLive(sandbox), "sandbox of an invocation is gone", i);
-            holds(sandboxes.invocation(sandbox) == i, "invocation without its slot", i);
+            holds(
+                    state.slots.isHeld(invocations.slot(i))
+                            && state.slots.holder(invocations.slot(i)) == i,
+                    "invocation without its slot",
+                    i);
         }
         if (client != NONE) {
             final int slot = invocations.get(i, InvocationTable.REQUEST_SLOT);

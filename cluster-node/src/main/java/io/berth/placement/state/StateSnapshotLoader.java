@@ -14,6 +14,7 @@ import io.berth.schemas.snapshot.MessageHeaderDecoder;
 import io.berth.schemas.snapshot.PolicyDecoder;
 import io.berth.schemas.snapshot.RequestSlotsDecoder;
 import io.berth.schemas.snapshot.SettingsDecoder;
+import io.berth.schemas.snapshot.SharedSlotsDecoder;
 import io.berth.schemas.snapshot.SnapshotEndDecoder;
 import io.berth.schemas.snapshot.SnapshotHeaderDecoder;
 import io.berth.wire.RecordFields;
@@ -25,7 +26,7 @@ import org.agrona.DirectBuffer;
  * known.
  */
 public abstract class StateSnapshotLoader implements SnapshotLoader {
-    private static final int MOST_COMMANDS_OF_A_SANDBOX = 8;
+    private static final int MOST_COMMANDS_OF_A_SLOT = 8;
     private static final int MORE_COMMANDS = 1 << 16;
 
     private final StructureCheck structure = StructureCheck.snapshot();
@@ -136,6 +137,12 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
                                 .wrapAndApplyHeader(buffer, offset, header)
                                 .featureLevel());
                 break;
+            case SharedSlotsDecoder.TEMPLATE_ID:
+                if (!state.slots.read(
+                        new SharedSlotsDecoder().wrapAndApplyHeader(buffer, offset, header))) {
+                    throw refused("slots that their sandbox does not hold");
+                }
+                break;
             case SnapshotEndDecoder.TEMPLATE_ID:
                 finish(new SnapshotEndDecoder().wrapAndApplyHeader(buffer, offset, header));
                 break;
@@ -177,12 +184,15 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
     }
 
     /**
-     * Commands have no bound of their own but follow from the sandboxes; without one here a single
-     * altered index would make the table hundreds of megabytes before the snapshot is refused.
+     * Commands have no bound of their own but follow from sandboxes and calls; without one here a
+     * single altered index would make the table hundreds of megabytes before the snapshot is
+     * refused.
      */
     private int mostOf(final RecordTable table) {
         return table == state.commands
-                ? state.sandboxes.capacity() * MOST_COMMANDS_OF_A_SANDBOX + MORE_COMMANDS
+                ? Math.max(state.sandboxes.capacity(), state.invocations.capacity())
+                                * MOST_COMMANDS_OF_A_SLOT
+                        + MORE_COMMANDS
                 : table.capacity();
     }
 

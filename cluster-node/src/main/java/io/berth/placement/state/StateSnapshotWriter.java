@@ -10,10 +10,12 @@ import io.berth.schemas.snapshot.LevelEncoder;
 import io.berth.schemas.snapshot.MessageHeaderEncoder;
 import io.berth.schemas.snapshot.PolicyEncoder;
 import io.berth.schemas.snapshot.SettingsEncoder;
+import io.berth.schemas.snapshot.SharedSlotsEncoder;
 import io.berth.schemas.snapshot.SnapshotEndEncoder;
 import io.berth.schemas.snapshot.SnapshotHeaderEncoder;
 import io.berth.wire.RecordFields;
 import java.nio.ByteOrder;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -71,9 +73,10 @@ public final class StateSnapshotWriter {
         write(state.histograms);
         if (state.level.isAtLeast(2)) {
             writeLevel();
-            state.tables.forEach(this::writeLater);
-            writeLater(state.cell);
+            List.of(state.functions, state.workers, state.clients, state.invocations, state.cell)
+                    .forEach(this::writeLater);
             state.laterTables.forEach(this::write);
+            writeShared();
         }
         writeEnd();
     }
@@ -96,6 +99,18 @@ public final class StateSnapshotWriter {
         final LevelEncoder level = new LevelEncoder().wrapAndApplyHeader(buffer, 0, header);
         level.featureLevel(state.level.inForce());
         put(level.encodedLength());
+    }
+
+    private void writeShared() {
+        writeLater(state.sandboxes);
+        writeLater(state.commands);
+        final SharedSlotsEncoder message = new SharedSlotsEncoder();
+        for (int sandbox = 0; sandbox < state.sandboxes.highWater(); sandbox++) {
+            if (state.slots.besideRow(sandbox) > 0) {
+                state.slots.write(sandbox, message.wrapAndApplyHeader(buffer, 0, header));
+                put(message.encodedLength());
+            }
+        }
     }
 
     private void writeEnd() {
@@ -137,9 +152,7 @@ public final class StateSnapshotWriter {
     }
 
     private void writeLater(final RecordTable table) {
-        if (table.laterFormat() != null) {
-            write(table, table.laterFormat());
-        }
+        write(table, table.laterFormat());
     }
 
     private void write(final RecordTable table, final RecordFormat format) {

@@ -12,7 +12,7 @@ public final class WorkerTable extends RecordTable {
     public static final int BY_NAME = 2;
     public static final int BY_ZONE = 4;
 
-    private static final int COMMANDS_PER_SANDBOX = 4;
+    private static final int COMMANDS_PER_SLOT = 4;
     private static final int COMMANDS_BESIDES = 256;
 
     private static final RowLayout ROW = new RowLayout(new WorkerEncoder());
@@ -220,6 +220,9 @@ public final class WorkerTable extends RecordTable {
     /** Cluster time at which every long lease that it got is surely over; 0: it got none. */
     public static final LongColumn LEASED_UNTIL_NS = ROW.word("leasedUntilNs");
 
+    /** Most slots beyond the first that any of its sandboxes has had. */
+    public static final IntColumn MORE_SLOTS = ROW.bits("moreSlots", 6);
+
     WorkerTable() {
         super(ROW);
     }
@@ -229,6 +232,7 @@ public final class WorkerTable extends RecordTable {
      */
     public boolean isOverfull(final int worker) {
         return get(worker, COMMANDS)
-                > COMMANDS_PER_SANDBOX * get(worker, MAX_SANDBOXES) + COMMANDS_BESIDES;
+                > COMMANDS_PER_SLOT * get(worker, MAX_SANDBOXES) * (1 + get(worker, MORE_SLOTS))
+                        + COMMANDS_BESIDES;
     }
 }

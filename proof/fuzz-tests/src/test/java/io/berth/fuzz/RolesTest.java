@@ -42,7 +42,7 @@ class RolesTest {
     void shouldLetAnOwnerAlsoChangeTheirFunctions() {
         assertPass(
                 OF_CALLERS
-                        + " CreateFunction DeleteFunction SetBookings CancelInvocation"
+                        + " CreateFunction DeleteFunction SetBookings SetPerSandbox CancelInvocation"
                         + " ChangeFunction DeployFunction",
                 AccessTarget.OWNER,
                 "t");

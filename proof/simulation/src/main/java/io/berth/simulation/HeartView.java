@@ -59,7 +59,7 @@ public final class HeartView {
     private static Map<Long, LiveSandbox> sandboxesOf(final PlacementStateMachine machine) {
         final List<LiveSandbox> sandboxes = new ArrayList<>();
         machine.forEachSandbox(
-                (id, functionId, version, workerId, memoryMb, state, pooled) ->
+                (id, functionId, version, workerId, memoryMb, state, pooled, retiring) ->
                         sandboxes.add(
                                 new LiveSandbox(
                                         id,
@@ -68,7 +68,8 @@ public final class HeartView {
                                         workerId,
                                         memoryMb,
                                         state,
-                                        pooled)));
+                                        pooled,
+                                        retiring)));
         return new IdMap<>(sandboxes, LiveSandbox::sandboxId);
     }
 

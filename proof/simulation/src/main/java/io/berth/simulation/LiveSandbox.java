@@ -10,11 +10,12 @@ public record LiveSandbox(
         long workerId,
         int memoryMb,
         SandboxState state,
-        boolean pooled) {
-    /** STARTING, IDLE or BUSY. */
+        boolean pooled,
+        boolean retiring) {
+    /** STARTING, IDLE or BUSY, and not retiring. */
     boolean isUsable() {
         return state == SandboxState.STARTING
                 || state == SandboxState.IDLE
-                || state == SandboxState.BUSY;
+                || state == SandboxState.BUSY && !retiring;
     }
 }

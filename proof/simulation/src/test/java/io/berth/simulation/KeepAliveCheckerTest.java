@@ -55,7 +55,7 @@ class KeepAliveCheckerTest {
         log.sandboxes.put(
                 id,
                 new LiveSandbox(
-                        id, PROVISIONED, 1, WORKER, 100, state, state == SandboxState.IDLE));
+                        id, PROVISIONED, 1, WORKER, 100, state, state == SandboxState.IDLE, false));
     }
 
     /** The idle one is stopped, and then the start is given up, in one entry. */

@@ -203,7 +203,7 @@ class WaitingCheckersTest {
     }
 
     private static LiveSandbox idle(final long id, final long functionId) {
-        return new LiveSandbox(id, functionId, 1, 7, 100, SandboxState.IDLE, true);
+        return new LiveSandbox(id, functionId, 1, 7, 100, SandboxState.IDLE, true, false);
     }
 
     private void timerFires() {

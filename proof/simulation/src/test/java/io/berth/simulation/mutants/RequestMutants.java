@@ -43,8 +43,7 @@ final class RequestMutants {
                             "tells a cancelled run as never begun",
                             "15",
                             "WorkerEventHandler",
-                            "core.invocations.finish(invocation, end, sandboxes.get(sandbox, "
-                                    + "SandboxTable.TOKEN));",
+                            "core.invocations.finish(invocation, end, token);",
                             "core.invocations.finish(invocation, end, 0);",
                             "was told NOT_RUN",
                             random(3, 1100)),
@@ -52,19 +51,17 @@ final class RequestMutants {
                             "tells a lost run as never begun",
                             "15",
                             "Sweeps",
-                            "core.invocations.finish(invocation, InvocationState.LOST, "
-                                    + "sandboxes.get(sandbox, SandboxTable.TOKEN));",
-                            "core.invocations.finish(invocation, InvocationState.LOST, 0);",
+                            "core.invocations.lose(invocation);",
+                            "if (invocation != NONE) { core.invocations.finish(invocation, io.berth.schemas.protocol.InvocationState.LOST, 0); }",
                             "was told NOT_RUN",
                             scenario("a worker that lives through its grace")),
                     ofHeart(
                             "rejects what may have begun",
                             "15, 21",
                             "Sweeps",
-                            "core.invocations.finish(invocation, InvocationState.LOST, "
-                                    + "sandboxes.get(sandbox, SandboxTable.TOKEN));",
-                            "core.invocations.reject(invocation, "
-                                    + "io.berth.schemas.protocol.RejectReason.NO_CAPACITY, 1);",
+                            "core.invocations.lose(invocation);",
+                            "if (invocation != NONE) { core.invocations.reject(invocation, "
+                                    + "io.berth.schemas.protocol.RejectReason.NO_CAPACITY, 1); }",
                             "was told NOT_RUN",
                             scenario("a worker that lives through its grace")),
                     ofHeart(

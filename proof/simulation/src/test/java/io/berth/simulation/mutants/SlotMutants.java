@@ -119,9 +119,8 @@ final class SlotMutants {
                             "believes a late Completed",
                             "18",
                             "WorkerEventHandler",
-                            "return sandboxes.get(sandbox, SandboxTable.HELD) == 1 && "
-                                    + "sandboxes.get(sandbox, SandboxTable.TOKEN) == token;",
-                            "return sandboxes.get(sandbox, SandboxTable.HELD) == 1;",
+                            "return state.slots.isHeld(slot) && state.slots.token(slot) == token;",
+                            "return state.slots.isHeld(slot);",
                             "let go without an event of its worker",
                             scenario("an older event under a new number")),
                     ofHeart(
@@ -149,10 +148,10 @@ final class SlotMutants {
                             "forgets a release",
                             "20",
                             "WorkerEventHandler",
-                            "core.sandboxes.releaseSlot(sandbox); if (invocation != NONE) { "
+                            "core.sandboxes.releaseSlot(slot); if (invocation != NONE) { "
                                     + "core.invocations.finish(invocation, end",
                             "if (end != InvocationState.CANCELLED) { "
-                                    + "core.sandboxes.releaseSlot(sandbox); } if (invocation != NONE) { "
+                                    + "core.sandboxes.releaseSlot(slot); } if (invocation != NONE) { "
                                     + "core.invocations.finish(invocation, end",
                             "let go without an event of its worker",
                             random(1, 1000)),
@@ -160,12 +159,11 @@ final class SlotMutants {
                             "ends a run by its own clock",
                             "21",
                             "Invocations",
-                            "core.sandboxes.stop(table.get(invocation, InvocationTable.SANDBOX));",
+                            "core.shared.retire(table.get(invocation, InvocationTable.SANDBOX));",
                             "final int overdue = table.get(invocation, InvocationTable.SANDBOX); "
                                     + "finish(invocation, InvocationState.TIMED_OUT, "
                                     + "table.get(invocation, InvocationTable.TOKEN)); "
-                                    + "state.sandboxes.set(overdue, SandboxTable.INVOCATION, "
-                                    + "NONE); core.sandboxes.stop(overdue);",
+                                    + "state.slots.disown(overdue); core.sandboxes.stop(overdue);",
                             "ended without an event",
                             random(2, 2000)),
                     ofHeart(
@@ -198,9 +196,8 @@ final class SlotMutants {
                             "frees the slots of a worker that is lost",
                             "26",
                             "Sweeps",
-                            "if (isHeld && workers.get(worker, WorkerTable.RELEASE_AT_ONCE) == 1) "
-                                    + "{",
-                            "if (isHeld) {",
+                            "if (workers.get(worker, WorkerTable.RELEASE_AT_ONCE) == 1) {",
+                            "if (slot != NONE) {",
                             "let go without an event of its worker",
                             scenario("a payload under way to a worker that is cut off")),
                     ofHeart(

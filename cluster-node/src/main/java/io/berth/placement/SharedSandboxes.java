@@ -1,0 +1,126 @@
+package io.berth.placement;
+
+import static io.berth.placement.state.RecordTable.NONE;
+import static io.berth.placement.state.SandboxTable.BUSY;
+import static io.berth.placement.state.SandboxTable.HAS_ROOM;
+
+import io.berth.placement.state.DeadlineQueue;
+import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.Slots;
+import io.berth.placement.state.WorkerTable;
+
+/**
+ * Sandboxes with several slots (rules 52 to 54): which one takes the next call, and how one ends
+ * without harm to the calls in it.
+ *
+ * <p>Those that have room stand at the head of the busy list of their function, the fullest first.
+ * So the least used one gets nothing and runs empty.
+ */
+final class SharedSandboxes {
+    /** A sandbox is put in order among so many. */
+    private static final int MAX_ORDERED = 64;
+
+    private final PlacementCore core;
+    private final PlacementState state;
+    private final SandboxTable table;
+    private final FunctionTable functions;
+    private final Slots slots;
+
+    SharedSandboxes(final PlacementCore core) {
+        this.core = core;
+        this.state = core.state;
+        this.table = state.sandboxes;
+        this.functions = state.functions;
+        this.slots = state.slots;
+    }
+
+    // ---- starts
+
+    /** A worker that has not sent BookingUse may be of a version that can't share a sandbox. */
+    boolean mayStartOn(final int worker, final int function) {
+        return functions.perSandbox(function) == 1
+                || state.workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 1;
+    }
+
+    /** A new sandbox gets the slots that its function asks for. */
+    void starts(final int sandbox, final int function, final int worker) {
+        final int more = functions.get(function, FunctionTable.MORE_SLOTS);
+        table.set(sandbox, SandboxTable.SHARED, more > 0 ? 1 : 0);
+        if (more > state.workers.get(worker, WorkerTable.MORE_SLOTS)) {
+            state.workers.set(worker, WorkerTable.MORE_SLOTS, more);
+        }
+    }
+
+    // ---- room
+
+    /** Whether the sandbox, or -1, is listed as busy with room. */
+    boolean hasRoom(final int sandbox) {
+        return sandbox != NONE && table.get(sandbox, SandboxTable.POOLED) == HAS_ROOM;
+    }
+
+    /** Lists a busy shared sandbox by the slots that it has left. */
+    void relist(final int sandbox) {
+        final int function = table.get(sandbox, SandboxTable.FUNCTION);
+        final int held = slots.held(sandbox);
+        if (held >= functions.perSandbox(function)
+                || table.get(sandbox, SandboxTable.RETIRING) == 1
+                || core.sandboxes.isStale(sandbox)
+                || !state.isActive(table.get(sandbox, SandboxTable.WORKER))) {
+            core.sandboxes.park(sandbox);
+            return;
+        }
+        int fuller = NONE;
+        int other = state.busy.first(function);
+        int looked = 0;
+        boolean isBehind = hasRoom(sandbox);
+        while (looked < MAX_ORDERED
+                && hasRoom(other)
+                && (other == sandbox || slots.held(other) > held)) {
+            isBehind &= other != sandbox;
+            fuller = other == sandbox ? fuller : other;
+            other = state.busy.next(other);
+            looked++;
+        }
+        core.steps.takeNodes(looked);
+        if (looked == MAX_ORDERED && isBehind) {
+            return;
+        }
+        table.set(sandbox, SandboxTable.POOLED, HAS_ROOM);
+        state.busy.remove(function, sandbox);
+        if (fuller == NONE) {
+            state.busy.addFirst(function, sandbox);
+        } else {
+            state.busy.addAfter(function, fuller, sandbox);
+        }
+    }
+
+    // ---- ends
+
+    /**
+     * The sandbox serves nobody again. It is stopped at once, unless calls in it may still finish.
+     */
+    void retire(final int sandbox) {
+        if (!table.isShared(sandbox)
+                || table.get(sandbox, SandboxTable.STATE) != BUSY
+                || slots.held(sandbox) == 0) {
+            core.sandboxes.stop(sandbox);
+        } else if (table.get(sandbox, SandboxTable.RETIRING) == 0) {
+            core.steps.take(1);
+            table.set(sandbox, SandboxTable.RETIRING, 1);
+            core.sandboxes.park(sandbox);
+            core.provisioned.recount(sandbox);
+            core.recalls.endOn(sandbox);
+            core.scheduler.mark(table.get(sandbox, SandboxTable.FUNCTION));
+            // By then even a call that was granted just now is overdue.
+            state.deadlines.set(
+                    DeadlineQueue.SANDBOX,
+                    sandbox,
+                    state.nowNs()
+                            + state.settings.placementExpiryNs()
+                            + table.get(sandbox, SandboxTable.TIMEOUT_NS)
+                            + state.settings.timeoutMarginNs());
+        }
+    }
+}
