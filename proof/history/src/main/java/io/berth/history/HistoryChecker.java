@@ -109,7 +109,7 @@ public final class HistoryChecker {
             case SANDBOX_STOPPED -> runs.sandboxStopped(record);
             case BEGAN -> runs.began(record);
             case BEGAN_BOOKED -> runs.beganBooked(record);
-            case STUCK -> runs.stuck(record);
+            case STUCK, GIVEN_UP -> runs.answeredEarly(record);
             case ENDED -> runs.ended(record);
             case FUNCTION -> runs.limits().function(record.a, record.b);
             case LIMIT -> limit(record);

@@ -319,6 +319,7 @@ final class LimitBook {
             return false;
         }
         final long sinceNs = run.stuck ? part.stoppedAtNs : run.beganNs;
-        return nowNs - sinceNs > run.timeoutNs + overdueNs;
+        // The last run beside one that is given up began within the time limit of that one.
+        return nowNs - sinceNs > (run.givenUp && !run.stuck ? 2 : 1) * run.timeoutNs + overdueNs;
     }
 }

@@ -33,6 +33,9 @@ final class Run {
     /** It ignores its interrupt; outcome and result are what its caller was told. */
     boolean stuck;
 
+    /** The same, while the runs beside it finish. */
+    boolean givenUp;
+
     boolean ended;
 
     /** It counts for limits. */
@@ -88,6 +91,6 @@ final class Run {
 
     /** Whether its caller may have been told what it came to. */
     boolean hasOutcome() {
-        return ended || stuck;
+        return ended || stuck || givenUp;
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.history;
 
+import io.berth.worker.history.RecordKind;
 import io.berth.worker.history.RunOutcome;
 import io.berth.worker.history.StopReason;
 import java.util.ArrayList;
@@ -87,6 +88,9 @@ final class RunBook {
         final long functionId;
         final int source;
         final Int2ObjectHashMap<Slot> slots = new Int2ObjectHashMap<>(4, 0.65f);
+
+        /** A run in it was given up. */
+        boolean retired;
 
         Sandbox(final long functionId, final int source) {
             this.functionId = functionId;
@@ -259,6 +263,15 @@ final class RunBook {
                     run.sandboxId);
             return true;
         }
+        if (sandbox.retired) {
+            violations.add(
+                    Promise.LIVE_SANDBOX,
+                    run.beganNs,
+                    "token %#x begins in sandbox %#x after a run in it was given up",
+                    run.token,
+                    run.sandboxId);
+            return true;
+        }
         if (sandbox.functionId != run.functionId) {
             violations.add(
                     Promise.LIVE_SANDBOX,
@@ -358,20 +371,29 @@ final class RunBook {
         return run != null && run.source == record.source && run.number == record.c ? run : null;
     }
 
-    void stuck(final HistoryRecord record) {
+    void answeredEarly(final HistoryRecord record) {
         final Run run = openRun(record);
         if (run == null) {
             violations.add(
                     Promise.SOUND_RECORDS,
                     record.timeNs,
-                    "token %#x is stuck and does not run",
+                    "token %#x is stuck or given up and does not run",
                     record.a);
             return;
         }
-        run.stuck = true;
+
         run.outcome = outcomeOf(record);
         run.resultHash = record.b;
-        processes.fault();
+        if (record.kind == RecordKind.STUCK) {
+            run.stuck = true;
+            processes.fault();
+        } else {
+            run.givenUp = true;
+            final Sandbox sandbox = sandboxes.get(run.sandboxId);
+            if (sandbox != null) {
+                sandbox.retired = true;
+            }
+        }
     }
 
     void ended(final HistoryRecord record) {
@@ -390,7 +412,7 @@ final class RunBook {
         }
         ended++;
         final RunOutcome outcome = outcomeOf(record);
-        if (run.stuck && run.outcome != outcome) {
+        if (run.hasOutcome() && run.outcome != outcome) {
             violations.add(
                     Promise.RAN_AS_TOLD,
                     record.timeNs,

@@ -235,6 +235,17 @@ public abstract class History implements AutoCloseable {
         append(RecordKind.STUCK, told.code(), token, resultHash, run, 0, 0, 0);
     }
 
+    /**
+     * A run in a shared sandbox is asked to end; its caller is told this outcome, and its slot
+     * stays held.
+     *
+     * @param run its number, 0: the placement is for one run.
+     */
+    public final void givenUp(
+            final long token, final long run, final RunOutcome told, final long resultHash) {
+        append(RecordKind.GIVEN_UP, told.code(), token, resultHash, run, 0, 0, 0);
+    }
+
     /** A run has ended; a run that was stuck ends with what was told. */
     public final void ended(final long token, final RunOutcome outcome, final long resultHash) {
         ended(token, 0, outcome, resultHash);

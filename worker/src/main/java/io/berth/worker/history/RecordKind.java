@@ -23,7 +23,9 @@ public enum RecordKind {
     WARM_TO(17),
     QUIET(18),
     /** A run that begins under a booking; the others tell its number beside the token. */
-    BEGAN_BOOKED(19);
+    BEGAN_BOOKED(19),
+    /** The caller of a run in a shared sandbox is answered before its end. */
+    GIVEN_UP(20);
 
     private static final RecordKind[] BY_CODE = new RecordKind[values().length + 1];
 

@@ -150,6 +150,8 @@ final class Admission {
         final LiveSandbox known = before.sandboxes().get(box.id);
         return known != null
                 && known.pooled()
+                && !(after.sandboxes().containsKey(box.id)
+                        && after.sandboxes().get(box.id).retiring())
                 && said.stream()
                         .noneMatch(
                                 one ->

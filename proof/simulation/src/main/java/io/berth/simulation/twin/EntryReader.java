@@ -91,6 +91,7 @@ final class EntryReader {
                     case "createFunction" -> createFunction(command, result);
                     case "deleteFunction" -> deleteFunction(command);
                     case "setBookings" -> setBookings(command);
+                    case "setPerSandbox" -> setPerSandbox(command);
                     case "setLease" -> setLease(command.number("leaseNs"));
                     case "setTenant" -> setTenant(command, result);
                     case "setPolicy" -> {
@@ -153,6 +154,16 @@ final class EntryReader {
             return "UNKNOWN_FUNCTION";
         }
         function.bookings = command.argument("mode");
+        return "NONE";
+    }
+
+    private String setPerSandbox(final Call command) {
+        final Function function =
+                cell.function(command.argument("tenant"), command.argument("name"));
+        if (function == null) {
+            return "UNKNOWN_FUNCTION";
+        }
+        cell.setPerSandbox(function, (int) command.number("perSandbox"));
         return "NONE";
     }
 
@@ -355,6 +366,7 @@ final class EntryReader {
                 cell.event(
                         worker,
                         event.number("sandboxId"),
+                        (int) event.number("sandboxSlot"),
                         event.number("token"),
                         event.number("durationNs"),
                         event.<WorkerEventKind>argument("kind"),
@@ -385,6 +397,7 @@ final class EntryReader {
                     cell.reported(
                             worker,
                             slot.number("sandboxId"),
+                            (int) slot.number("sandboxSlot"),
                             slot.number("lastToken"),
                             slot.number("runningToken"));
                 }

@@ -9,9 +9,9 @@ import io.berth.simulation.twin.NaiveRecords.Cancelling;
 import io.berth.simulation.twin.NaiveRecords.Client;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.NaiveReport;
 import io.berth.simulation.twin.NaiveRecords.Request;
 import io.berth.simulation.twin.NaiveRecords.RequestState;
+import io.berth.simulation.twin.NaiveRecords.Slot;
 import io.berth.simulation.twin.NaiveRecords.Sweep;
 import io.berth.simulation.twin.NaiveRecords.Worker;
 import io.berth.simulation.twin.NaiveRecords.WorkerLink;
@@ -131,7 +131,9 @@ final class NaiveCell extends NaiveSweeps {
             return Math.min(invocation.deadlineAtNs, expiryNs);
         }
         final boolean isStopped =
-                invocation.box.is(SandboxState.STOPPING) || invocation.box.worker.isDead();
+                invocation.isOverdue
+                        || invocation.box.slots == 1 && invocation.box.is(SandboxState.STOPPING)
+                        || invocation.box.worker.isDead();
         if (isStopped) {
             return Long.MAX_VALUE;
         }
@@ -148,7 +150,8 @@ final class NaiveCell extends NaiveSweeps {
         } else if (!invocation.revoking && !(invocation.isBooking() && invocation.isToEnd())) {
             revoke(invocation);
         } else {
-            stop(invocation.box);
+            invocation.isOverdue = invocation.box.slots > 1;
+            retire(invocation.box);
         }
     }
 
@@ -157,6 +160,7 @@ final class NaiveCell extends NaiveSweeps {
             case STARTING -> box.sinceNs + settings.startTimeoutNs();
             case IDLE -> isChosen(box) ? Long.MAX_VALUE : box.lookAtNs;
             case LOST -> box.lostUntilNs;
+            case BUSY -> box.isRetiring && !box.worker.isDead() ? box.retiredByNs : Long.MAX_VALUE;
             default -> Long.MAX_VALUE;
         };
     }
@@ -174,10 +178,8 @@ final class NaiveCell extends NaiveSweeps {
                 }
                 stop(box);
             }
-            case LOST -> {
-                free(box);
-                remove(box);
-            }
+            case LOST -> remove(box);
+            case BUSY -> stop(box);
             default -> lookAtKeepAlive(box);
         }
     }
@@ -324,6 +326,7 @@ final class NaiveCell extends NaiveSweeps {
 
     void revoke(final Invocation invocation) {
         invocation.revoking = true;
+        invocation.isOverdue = false;
         invocation.endsByNs = endsByNs(invocation);
         if (invocation.isChosen) {
             perhaps.add("worker " + invocation.box.worker.id + " revoke " + invocation.token);
@@ -383,15 +386,15 @@ final class NaiveCell extends NaiveSweeps {
             return;
         }
         box.uses = Math.min(MOST_USES, box.uses + runs);
-        final Invocation holder = box.holder;
-        if (holder != null && box.token == token && holder.booking == Booking.UNHEARD) {
-            holder.booking = Booking.HEARD;
-        }
+        box.holders()
+                .filter(holder -> holder.token == token && holder.booking == Booking.UNHEARD)
+                .forEach(holder -> holder.booking = Booking.HEARD);
     }
 
     void event(
             final Worker worker,
             final long sandboxId,
+            final int number,
             final long token,
             final long durationNs,
             final WorkerEventKind kind,
@@ -415,10 +418,12 @@ final class NaiveCell extends NaiveSweeps {
                 remove(box);
             }
         } else if (kind == WorkerEventKind.STOPPED) {
-            returnHolder(box);
+            box.heldSlots().forEach(this::returnHolder);
+            toServe.clear(); // what goes with its sandbox serves nobody first
+
             remove(box);
-        } else if (box.held && box.token == token) {
-            wordOfHolder(box, kind, durationNs, unknownSandbox);
+        } else if (box.held.containsKey(number) && box.held.get(number).token == token) {
+            wordOfHolder(box.held.get(number), kind, durationNs, unknownSandbox);
         }
     }
 
@@ -436,26 +441,26 @@ final class NaiveCell extends NaiveSweeps {
         if (box.reportedIn != box.worker.report) {
             box.reportedIn = box.worker.report;
             box.isReportedRunning = false;
-            box.isReportedLost = false;
         }
         becomeIdle(box);
     }
 
     private void wordOfHolder(
-            final Box box,
+            final Slot slot,
             final WorkerEventKind kind,
             final long durationNs,
             final boolean unknownSandbox) {
-        final Invocation holder = box.holder;
+        final Box box = slot.box;
+        final Invocation holder = slot.holder;
         switch (kind) {
             case COMPLETED, FAILED, TIMED_OUT, CANCELLED -> {
-                free(box);
+                free(slot);
                 if (holder != null) {
-                    finish(holder, kind.name(), box.token);
+                    finish(holder, kind.name(), slot.token);
                 }
                 afterRun(box, kind == WorkerEventKind.TIMED_OUT);
             }
-            case BOOKING_ENDED, BOOKING_TIMED_OUT -> lastWord(box, kind, durationNs);
+            case BOOKING_ENDED, BOOKING_TIMED_OUT -> lastWord(slot, kind, durationNs);
             case BOOKING_RUNS -> {
                 if (holder != null && holder.isBooking()) {
                     holder.booking = Booking.HEARD;
@@ -463,22 +468,19 @@ final class NaiveCell extends NaiveSweeps {
                 }
             }
             case REFUSED, REVOKED -> {
-                if (unknownSandbox) {
-                    free(box);
-                    stop(box);
-                    box.holder = holder;
-                }
-                returnHolder(box);
+                returnHolder(slot);
                 afterRun(box, unknownSandbox);
             }
+            case RETIRING -> {
+                if (box.slots > 1) {
+                    retire(box);
+                }
+            }
             case STUCK -> {
-                if (!box.is(SandboxState.STUCK)) {
+                if (!box.is(SandboxState.STUCK) || holder != null) {
                     mayHaveStopped(box);
                     box.state = SandboxState.STUCK;
-                    box.holder = null;
-                    if (holder != null) {
-                        finish(holder, "LOST", box.token);
-                    }
+                    lose(slot);
                 }
             }
             default -> throw new IllegalArgumentException(kind.toString());
@@ -486,14 +488,15 @@ final class NaiveCell extends NaiveSweeps {
     }
 
     /** Where the booking was told LOST, as its run was stuck, the slot is free from here on. */
-    private void lastWord(final Box box, final WorkerEventKind kind, final long lastRun) {
-        final Invocation holder = box.holder;
+    private void lastWord(final Slot slot, final WorkerEventKind kind, final long lastRun) {
+        final Box box = slot.box;
+        final Invocation holder = slot.holder;
         if (holder != null && !holder.isBooking()) {
             return;
         }
         final boolean isTimedOut = kind == WorkerEventKind.BOOKING_TIMED_OUT;
-        noteRecalled(box);
-        free(box);
+        noteRecalled(slot);
+        free(slot);
         if (holder != null) {
             final String end = holder.cancelling == Cancelling.SENT ? "CANCELLED" : "COMPLETED";
             finishBooking(holder, isTimedOut ? "TIMED_OUT" : end, lastRun);
@@ -502,9 +505,9 @@ final class NaiveCell extends NaiveSweeps {
     }
 
     private void afterRun(final Box box, final boolean isToStop) {
-        if (isToStop || !box.is(SandboxState.BUSY)) {
-            stop(box);
-        } else {
+        if (isToStop || box.isRetiring || !box.is(SandboxState.BUSY)) {
+            retire(box);
+        } else if (box.held.isEmpty()) {
             becomeIdle(box);
         }
     }
@@ -521,10 +524,10 @@ final class NaiveCell extends NaiveSweeps {
         }
     }
 
-    private void returnHolder(final Box box) {
-        noteRecalled(box);
-        final Invocation holder = box.holder;
-        free(box);
+    private void returnHolder(final Slot slot) {
+        noteRecalled(slot);
+        final Invocation holder = slot.holder;
+        free(slot);
         if (holder == null) {
             return;
         }
@@ -546,48 +549,5 @@ final class NaiveCell extends NaiveSweeps {
             holder.isChosen = false;
             enqueue(holder, true);
         }
-    }
-
-    // ---- reports
-
-    /**
-     * @return whether this part is the next of a report, so that what it says counts.
-     */
-    boolean report(final Worker worker, final NaiveReport part, final int chunk) {
-        if (chunk == 0) {
-            worker.report = part;
-            worker.sweeps.remove(Sweep.REPORT);
-        }
-        final NaiveReport report = worker.report;
-        final boolean isNext =
-                report.id == part.id
-                        && report.nextChunk == chunk
-                        && report.lastCommand == part.lastCommand
-                        && report.lastEvent == part.lastEvent
-                        && report.lastEvent == worker.lastEventApplied;
-        report.nextChunk = isNext ? chunk + 1 : -1;
-        return isNext;
-    }
-
-    void reported(
-            final Worker worker,
-            final long sandboxId,
-            final long lastToken,
-            final long runningToken) {
-        final Box box = worker.boxes.get(sandboxId);
-        if (box == null) {
-            command(worker, "stop " + sandboxId);
-            return;
-        }
-        final boolean isAsHeld = runningToken != 0 && box.held && box.token == runningToken;
-        box.reportedIn = worker.report;
-        box.isReportedRunning = runningToken != 0 && !isAsHeld;
-        box.isReportedLost = box.held && !isAsHeld && lastToken >= box.token;
-    }
-
-    /** The report is whole. What was commanded before it and is not in it is gone. */
-    void judge(final Worker worker) {
-        worker.report.nextChunk = -1;
-        worker.sweeps.add(Sweep.REPORT);
     }
 }

@@ -8,6 +8,7 @@ import io.berth.simulation.twin.NaiveRecords.Booking;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.twin.NaiveRecords.Slot;
 import io.berth.simulation.twin.NaiveRecords.Streak;
 import io.berth.simulation.twin.NaiveRecords.Sweep;
 import io.berth.simulation.twin.NaiveRecords.Tenant;
@@ -93,14 +94,26 @@ abstract class NaiveFleet extends NaiveState {
             function.scaleUp.resize(size, nowNs);
         }
         if (function.settings == null || !isSameSandbox(function.settings, wanted)) {
-            function.version++;
-            function.averageStartNs = wanted.expectedStartUpNs();
-            forgive(function);
+            newVersion(function, wanted);
         }
         function.settings = wanted;
         function.wasProvisioned |= wanted.provisionedConcurrency() > 0;
         clear(function);
         return function;
+    }
+
+    private static void newVersion(final Function function, final FunctionSettings settings) {
+        function.version++;
+        function.averageStartNs = settings.expectedStartUpNs();
+        forgive(function);
+    }
+
+    /** Sandboxes with another number of slots are of a former version. */
+    void setPerSandbox(final Function function, final int slots) {
+        if (slots != function.perSandbox && !function.boxes.isEmpty()) {
+            newVersion(function, function.settings);
+        }
+        function.perSandbox = slots;
     }
 
     /** Of what is deleted or switched off, nothing waits. */
@@ -161,10 +174,10 @@ abstract class NaiveFleet extends NaiveState {
      * The holder ends. Other recalls for its call are withdrawn, without a word where they end
      * anyway.
      */
-    void noteRecalled(final Box box) {
-        if (box.holder != null && box.holder.isChosen) {
-            final Invocation served = box.holder.recalledFor;
-            recalledFree.add(box);
+    void noteRecalled(final Slot slot) {
+        if (slot.holder != null && slot.holder.isChosen) {
+            final Invocation served = slot.holder.recalledFor;
+            recalledFree.add(slot.box);
             toServe.add(served);
             open.values().stream()
                     .filter(one -> one.recalledFor == served && one.isToEnd())
@@ -174,7 +187,7 @@ abstract class NaiveFleet extends NaiveState {
 
     /** The stop of a run that outlasts its booking may have been due in this very entry. */
     void mayHaveStopped(final Box box) {
-        if (box.is(SandboxState.BUSY) && box.holder != null && box.holder.isChosen) {
+        if (isStoppedWhenOverdue(box)) {
             perhaps.add("worker " + box.worker.id + " stop " + box.id);
             command(box.worker, "stop " + box.id);
         }
@@ -324,12 +337,27 @@ abstract class NaiveFleet extends NaiveState {
 
     void stop(final Box box) {
         if (box.worker.isDead()) {
-            if (!box.held) {
+            if (box.held.isEmpty()) {
                 remove(box);
             }
         } else if (!box.is(SandboxState.STOPPING) && !box.is(SandboxState.LOST)) {
             box.state = SandboxState.STOPPING;
             command(box.worker, "stop " + box.id);
+        }
+    }
+
+    /** It serves nobody again; calls in a shared one may finish. */
+    void retire(final Box box) {
+        if (box.slots == 1 || !box.is(SandboxState.BUSY) || box.held.isEmpty()) {
+            stop(box);
+        } else if (!box.isRetiring) {
+            box.isRetiring = true;
+            box.retiredByNs =
+                    nowNs
+                            + settings.placementExpiryNs()
+                            + box.timeoutNs
+                            + settings.timeoutMarginNs();
+            box.holders().forEach(holder -> holder.isChosen |= holder.isBooking());
         }
     }
 
@@ -358,11 +386,17 @@ abstract class NaiveFleet extends NaiveState {
                         ? Booking.UNHEARD
                         : Booking.NO;
         box.state = SandboxState.BUSY;
-        box.held = true;
+        int number = 0;
+        while (box.held.containsKey(number)) {
+            number++;
+        }
+        final Slot slot = new Slot(box, number, token);
+        box.held.put(number, slot);
         box.token = token;
-        box.holder = invocation;
+        slot.holder = invocation;
+        invocation.isOverdue = false;
         box.sinceNs = nowNs;
-        box.isReportedLost = false;
+
         box.uses++;
         if (invocation.client != null) {
             say(invocation.client, invocation.slot, invocation.sequence, placed(invocation));

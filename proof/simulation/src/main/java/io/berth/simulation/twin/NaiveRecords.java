@@ -11,7 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Plain records of the twin: what a contract's reader would write down on paper. */
 final class NaiveRecords {
@@ -75,6 +78,7 @@ final class NaiveRecords {
         final Set<Box> boxes = new LinkedHashSet<>();
         FunctionSettings settings;
         BookingMode bookings = BookingMode.AUTO;
+        int perSandbox = 1;
         int version;
         boolean deleted;
         boolean wasProvisioned;
@@ -136,6 +140,24 @@ final class NaiveRecords {
         boolean isOfFunction;
     }
 
+    /** A slot that is held. */
+    static final class Slot {
+        final Box box;
+        final int number;
+        final long token;
+
+        /** Null: it was told LOST. */
+        Invocation holder;
+
+        boolean isReportedLost;
+
+        Slot(final Box box, final int number, final long token) {
+            this.box = box;
+            this.number = number;
+            this.token = token;
+        }
+    }
+
     static final class Box {
         final long id;
         final Function function;
@@ -145,9 +167,16 @@ final class NaiveRecords {
         final long timeoutNs;
         final long startCommand;
         SandboxState state = SandboxState.STARTING;
-        boolean held;
+        final int slots;
+
+        /** By number. */
+        final Map<Integer, Slot> held = new TreeMap<>();
+
+        /** That was granted last. */
         long token;
-        Invocation holder;
+
+        boolean isRetiring;
+        long retiredByNs;
         long sinceNs;
 
         /** When its keep-alive is looked at. */
@@ -164,7 +193,6 @@ final class NaiveRecords {
         NaiveReport reportedIn;
 
         boolean isReportedRunning;
-        boolean isReportedLost;
 
         Box(
                 final long id,
@@ -177,6 +205,7 @@ final class NaiveRecords {
             this.worker = worker;
             this.startCommand = startCommand;
             version = function.version;
+            slots = function.perSandbox;
             memoryMb = function.settings.memoryMb();
             timeoutNs = function.settings.timeoutNs();
             sinceNs = nowNs;
@@ -185,6 +214,19 @@ final class NaiveRecords {
         /** Of those that are due at the same time the lowest comes first (rule 9). */
         int index() {
             return (int) (id & (CellIds.MAX_INDICES - 1));
+        }
+
+        List<Slot> heldSlots() {
+            return List.copyOf(held.values());
+        }
+
+        Stream<Invocation> holders() {
+            return held.values().stream().map(slot -> slot.holder).filter(Objects::nonNull);
+        }
+
+        /** It is busy, and takes one more. */
+        boolean hasRoom() {
+            return is(SandboxState.BUSY) && !isRetiring && held.size() < slots;
         }
 
         boolean isStale() {
@@ -399,6 +441,9 @@ final class NaiveRecords {
 
         /** When a booking that was told to end must have ended. */
         long endsByNs;
+
+        /** It has not ended in time, and its shared sandbox has retired for that. */
+        boolean isOverdue;
 
         boolean isBooking() {
             return booking != Booking.NO;

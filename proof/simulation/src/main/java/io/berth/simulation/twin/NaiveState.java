@@ -14,6 +14,7 @@ import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
 import io.berth.simulation.twin.NaiveRecords.Request;
 import io.berth.simulation.twin.NaiveRecords.RequestState;
+import io.berth.simulation.twin.NaiveRecords.Slot;
 import io.berth.simulation.twin.NaiveRecords.Tenant;
 import io.berth.simulation.twin.NaiveRecords.Worker;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ abstract class NaiveState {
     long inFlight(final Function function) {
         long held = 0;
         for (final Box box : function.boxes) {
-            held += box.held ? 1 : 0;
+            held += box.held.size();
         }
         return held;
     }
@@ -199,6 +200,7 @@ abstract class NaiveState {
         final long starting = count(worker.boxes.values(), SandboxState.STARTING);
         return worker.isActive()
                 && carriesLabels(worker, function)
+                && (function.perSandbox == 1 || worker.takesBookings)
                 && boxes.size() < settings.maxSandboxes()
                 && worker.boxes.size() < worker.maxBoxes
                 && worker.usedMb() + function.settings.memoryMb() <= worker.memoryMb
@@ -210,6 +212,7 @@ abstract class NaiveState {
         long count = 0;
         for (final Box box : function.boxes) {
             if (box.isOfUse()
+                    && !box.isRetiring
                     && !box.isStale()
                     && !box.worker.isDraining()
                     && !box.worker.isDead()) {
@@ -228,7 +231,11 @@ abstract class NaiveState {
     /** Warm sandboxes of a function, most recently used first. */
     List<Box> warm(final Function function) {
         return function.boxes.stream()
-                .filter(b -> b.is(SandboxState.IDLE) && b.worker.isActive() && !b.isStale())
+                .filter(
+                        b ->
+                                (b.is(SandboxState.IDLE) || b.hasRoom())
+                                        && b.worker.isActive()
+                                        && !b.isStale())
                 .sorted(Comparator.comparingLong((Box b) -> b.sinceNs).reversed())
                 .toList();
     }
@@ -241,9 +248,8 @@ abstract class NaiveState {
         return count;
     }
 
-    void free(final Box box) {
-        box.held = false;
-        box.holder = null;
+    void free(final Slot slot) {
+        slot.box.held.remove(slot.number);
     }
 
     void forgetIfDone(final Client client) {
@@ -273,12 +279,13 @@ abstract class NaiveState {
     /** The real one has stopped it under its booking, at some point of this entry. */
     boolean isStoppedByChoice(final Box box) {
         final LiveSandbox real = after.sandboxes().get(box.id);
-        return box.is(SandboxState.BUSY)
-                && box.holder != null
-                && box.holder.isBooking()
-                && box.holder.isChosen
-                && real != null
-                && real.state() == SandboxState.STOPPING;
+        return isStoppedWhenOverdue(box) && real != null && real.state() == SandboxState.STOPPING;
+    }
+
+    /** A shared one that is busy retires instead. */
+    static boolean isStoppedWhenOverdue(final Box box) {
+        return box.is(box.slots == 1 ? SandboxState.BUSY : SandboxState.STUCK)
+                && box.holders().anyMatch(holder -> holder.isBooking() && holder.isChosen);
     }
 
     /** Whether the real one has told the client so in this entry. */

@@ -5,6 +5,7 @@ import io.berth.simulation.LiveSandbox;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
 import io.berth.simulation.twin.NaiveRecords.NaiveReport;
+import io.berth.simulation.twin.NaiveRecords.Slot;
 import io.berth.simulation.twin.NaiveRecords.Sweep;
 import io.berth.simulation.twin.NaiveRecords.Worker;
 import java.util.List;
@@ -62,9 +63,14 @@ abstract class NaiveSweeps extends NaiveFleet {
         if (box.reportedIn != box.worker.report) {
             return false;
         }
-        return box.held && box.isReportedLost
-                ? !after.held().containsKey(box.token)
-                : !box.isReportedRunning || real == SandboxState.STOPPING;
+        for (final Slot slot : box.held.values()) {
+            if (slot.isReportedLost) {
+                return !after.held().containsKey(slot.token);
+            }
+        }
+        return !box.isReportedRunning
+                || real == SandboxState.STOPPING
+                || after.sandboxes().get(box.id).retiring();
     }
 
     /** What the drain was for may have been taken back before the sweep has come to it. */
@@ -78,7 +84,8 @@ abstract class NaiveSweeps extends NaiveFleet {
         switch (what) {
             case DEATH -> bury(box);
             case END -> {
-                box.held = false;
+                box.heldSlots().forEach(this::lose);
+                box.held.clear();
                 bury(box);
             }
             case REPORT -> judge(box);
@@ -95,13 +102,18 @@ abstract class NaiveSweeps extends NaiveFleet {
         }
     }
 
-    private void bury(final Box box) {
-        final Invocation holder = box.holder;
-        box.holder = null;
+    /** Its holder is told; the slot stays held. */
+    void lose(final Slot slot) {
+        final Invocation holder = slot.holder;
+        slot.holder = null;
         if (holder != null) {
-            finish(holder, "LOST", box.token);
+            finish(holder, "LOST", slot.token);
         }
-        if (!box.held) {
+    }
+
+    private void bury(final Box box) {
+        box.heldSlots().forEach(this::lose);
+        if (box.held.isEmpty()) {
             remove(box);
         } else if (!box.is(SandboxState.LOST)) {
             box.state = SandboxState.LOST;
@@ -112,21 +124,70 @@ abstract class NaiveSweeps extends NaiveFleet {
     private void judge(final Box box) {
         final NaiveReport report = box.worker.report;
         final boolean isGone = box.reportedIn != report;
-        final boolean isLost = box.held && box.isReportedLost;
+        final boolean isLost = box.held.values().stream().anyMatch(slot -> slot.isReportedLost);
         if (box.startCommand > report.lastCommand) {
             return;
         }
-        if (isGone || isLost) {
-            final Invocation holder = box.holder;
-            free(box);
-            if (holder != null) {
-                finish(holder, "LOST", box.token);
+        for (final Slot slot : box.heldSlots()) {
+            if (isGone || slot.isReportedLost) {
+                free(slot);
+                lose(slot);
             }
         }
         if (isGone) {
             remove(box);
         } else if (isLost || box.isReportedRunning) {
-            stop(box);
+            retire(box);
         }
+    }
+
+    // ---- reports
+
+    /**
+     * @return whether this part is the next of a report, so that what it says counts.
+     */
+    boolean report(final Worker worker, final NaiveReport part, final int chunk) {
+        if (chunk == 0) {
+            worker.report = part;
+            worker.sweeps.remove(Sweep.REPORT);
+        }
+        final NaiveReport report = worker.report;
+        final boolean isNext =
+                report.id == part.id
+                        && report.nextChunk == chunk
+                        && report.lastCommand == part.lastCommand
+                        && report.lastEvent == part.lastEvent
+                        && report.lastEvent == worker.lastEventApplied;
+        report.nextChunk = isNext ? chunk + 1 : -1;
+        return isNext;
+    }
+
+    void reported(
+            final Worker worker,
+            final long sandboxId,
+            final int number,
+            final long lastToken,
+            final long runningToken) {
+        final Box box = worker.boxes.get(sandboxId);
+        if (box == null) {
+            if (number == 0) {
+                command(worker, "stop " + sandboxId);
+            }
+            return;
+        }
+        final Slot slot = box.held.get(number);
+        final boolean isAsHeld = slot != null && slot.token == runningToken;
+        box.reportedIn = worker.report;
+        box.isReportedRunning =
+                number > 0 && box.isReportedRunning || runningToken != 0 && !isAsHeld;
+        if (slot != null) {
+            slot.isReportedLost = !isAsHeld && lastToken >= slot.token;
+        }
+    }
+
+    /** The report is whole. What was commanded before it and is not in it is gone. */
+    void judge(final Worker worker) {
+        worker.report.nextChunk = -1;
+        worker.sweeps.add(Sweep.REPORT);
     }
 }

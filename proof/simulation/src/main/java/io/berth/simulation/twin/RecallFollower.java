@@ -11,6 +11,7 @@ import io.berth.simulation.twin.NaiveRecords.Cancelling;
 import io.berth.simulation.twin.NaiveRecords.Client;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.twin.NaiveRecords.Slot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,8 +69,7 @@ final class RecallFollower {
             } else if (one.isBooking()) {
                 one.isChosen |= isToEndForGood(one);
                 one.isChosen |=
-                        isAbove.computeIfAbsent(
-                                one.function, f -> isAboveLimit(f, box -> box.held));
+                        isAbove.computeIfAbsent(one.function, f -> isAboveLimit(f, slot -> true));
                 one.isRecallUnclear |= one.isRecalled && !one.box.worker.isConnected();
                 if (one.isRecallUnclear) {
                     one.recalledFor = null; // it may be withdrawn unheard
@@ -228,8 +228,8 @@ final class RecallFollower {
                 || booking.box.worker.isDraining();
     }
 
-    /** Whether such sandboxes are more than its reservation allows, or the pool that it shares. */
-    private boolean isAboveLimit(final Function function, final Predicate<Box> counts) {
+    /** Whether such slots are more than its reservation allows, or the pool that it shares. */
+    private boolean isAboveLimit(final Function function, final Predicate<Slot> counts) {
         long left =
                 function.isReserved()
                         ? function.settings.reservedConcurrency()
@@ -237,18 +237,20 @@ final class RecallFollower {
         for (final Function other : function.tenant.functions) {
             if (other == function || !other.isReserved() && !function.isReserved()) {
                 for (final Box box : other.boxes) {
-                    left -= counts.test(box) ? 1 : 0;
+                    for (final Slot slot : box.held.values()) {
+                        left -= counts.test(slot) ? 1 : 0;
+                    }
                 }
             }
         }
         return left < 0;
     }
 
-    private static boolean goesOn(final Box box) {
-        return box.holder != null
-                && box.holder.isBooking()
-                && !box.holder.isToEnd()
-                && box.worker.isConnected();
+    private static boolean goesOn(final Slot slot) {
+        return slot.holder != null
+                && slot.holder.isBooking()
+                && !slot.holder.isToEnd()
+                && slot.box.worker.isConnected();
     }
 
     /** A run that outlasts its booking is stopped, when the real one says. */
@@ -328,7 +330,7 @@ final class RecallFollower {
     private static boolean isAboutToServe(final Box box) {
         return box.is(SandboxState.STARTING)
                 || box.is(SandboxState.IDLE)
-                || box.holder != null && box.holder.isRecalled && !box.holder.isToldToRun;
+                || box.holders().anyMatch(holder -> holder.isRecalled && !holder.isToldToRun);
     }
 
     private static void check(final boolean isRight, final String wrong, final Object what) {

@@ -14,6 +14,7 @@ import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Client;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.twin.NaiveRecords.Slot;
 import io.berth.simulation.twin.NaiveRecords.Worker;
 import io.berth.simulation.twin.NaiveState.Late;
 import io.berth.simulation.twin.NaiveState.Limit;
@@ -50,6 +51,7 @@ final class Reconciler {
 
     private final NaiveCell cell;
     private final RecallFollower recalls;
+    private final SharingFollower sharing;
     private final Map<Function, Long> allocatedBefore = new HashMap<>();
 
     /** Commands that say which bookings the real one chose to end. */
@@ -66,6 +68,7 @@ final class Reconciler {
     Reconciler(final NaiveCell cell) {
         this.cell = cell;
         recalls = new RecallFollower(cell);
+        sharing = new SharingFollower(cell);
     }
 
     long placements() {
@@ -82,6 +85,7 @@ final class Reconciler {
         cell.recalledFree.clear();
         cell.toServe.clear();
         toFollow.clear();
+        sharing.beginEntry();
         recalls.beginEntry();
         cell.gone.clear();
         cell.late.clear();
@@ -99,6 +103,7 @@ final class Reconciler {
         final Map<Function, Integer> queuedBefore = new HashMap<>();
         cell.functions.values().forEach(f -> queuedBefore.put(f, f.queued()));
         recalls.begin();
+        sharing.followRetirements(this::isAnyoneShort);
         recalls.followStops(); // what was due, before the starts that make up for it
         final List<String> actual = new ArrayList<>();
         final Set<Function> started = new LinkedHashSet<>();
@@ -131,10 +136,12 @@ final class Reconciler {
                 state.tenants().values().stream().anyMatch(LiveTenant::backlogged);
         final List<Box> evicted = followStops(state, isRoomWanted);
         followGrants(state, isContended);
+        sharing.followRetirements(this::isAnyoneShort);
         if (isSettled && !isContended) {
             recalls.checkServed();
         }
         toFollow.forEach(recalls::follow);
+        sharing.expectRevokes();
         recalls.followStops();
         noteEvictions(evicted, isContended);
         started.forEach(function -> checkStarts(function, queuedBefore.get(function)));
@@ -293,6 +300,7 @@ final class Reconciler {
         check(function != null && !function.deleted, "start of an unknown function", start);
         check(worker.isActive(), "start on a worker that is not ACTIVE", start);
         check(function.version == start.number("functionVersion"), "start of a version", start);
+        check(function.perSandbox == start.number("sandboxSlots"), "start with slots", start);
         check(cell.carriesLabels(worker, function), "start without the labels", start);
         check(cell.fits(worker, function), "start where it does not fit", start);
         check(function.backoffUntilNs <= cell.nowNs, "start in the back-off", start);
@@ -356,7 +364,10 @@ final class Reconciler {
                         .count();
         final int ahead = cell.policy.keepAlive() == KeepAlivePolicy.HISTOGRAM ? 1 : 0;
         check(
-                starting <= queuedBefore + ahead + function.settings.provisionedConcurrency(),
+                starting
+                        <= (queuedBefore + function.perSandbox - 1) / function.perSandbox
+                                + ahead
+                                + function.settings.provisionedConcurrency(),
                 "more starts in flight than invocations waiting",
                 function.id);
     }
@@ -470,7 +481,9 @@ final class Reconciler {
         check(cell.isBelowLimits(function), "grant over a limit", slot);
         final List<Box> warm = cell.warm(function);
         check(warm.contains(box), "grant of a sandbox that is not warm", slot);
-        if (isSettled && NaiveState.count(function.boxes, SandboxState.IDLE) <= FEW) {
+        if (isSettled && warm.stream().anyMatch(Box::hasRoom)) {
+            SharingFollower.checkFullest(invocation, box, warm);
+        } else if (isSettled && NaiveState.count(function.boxes, SandboxState.IDLE) <= FEW) {
             checkChoice(invocation, box, warm, isContended);
         }
         cell.grant(invocation, box, slot.token());
@@ -523,7 +536,9 @@ final class Reconciler {
         for (final LiveSandbox one : state.sandboxes().values()) {
             final Box box = cell.boxes.get(one.sandboxId());
             check(box != null, "a sandbox that is not there", one);
-            if (!box.is(one.state()) || box.version != one.functionVersion()) {
+            if (!box.is(one.state())
+                    || box.version != one.functionVersion()
+                    || box.is(SandboxState.BUSY) && box.isRetiring != one.retiring()) {
                 throw new CheckFailure("the sandbox is " + box.state + ": " + one);
             }
         }
@@ -545,11 +560,16 @@ final class Reconciler {
     private void compareSlots(final StateView state) {
         int held = 0;
         for (final Box box : cell.boxes.values()) {
-            final HeldSlot slot = box.held ? state.held().get(box.token) : null;
-            if (box.held && (slot == null || slot.sandboxId() != box.id)) {
-                throw new CheckFailure("the slot is not held: " + box.id + " token " + box.token);
+            for (final Slot slot : box.held.values()) {
+                final HeldSlot real = state.held().get(slot.token);
+                if (real == null
+                        || real.sandboxId() != box.id
+                        || real.sandboxSlot() != slot.number) {
+                    throw new CheckFailure(
+                            "the slot is not held: " + box.id + " token " + slot.token);
+                }
+                held++;
             }
-            held += box.held ? 1 : 0;
         }
         check(state.held().size() == held, "slots are held that should be free", state.held());
     }

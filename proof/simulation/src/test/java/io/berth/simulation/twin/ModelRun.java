@@ -16,6 +16,7 @@ import io.berth.placement.OperatorRequests.DrainWorker;
 import io.berth.placement.OperatorRequests.EvacuateZone;
 import io.berth.placement.OperatorRequests.InitialiseCell;
 import io.berth.placement.OperatorRequests.RestoreZone;
+import io.berth.placement.OperatorRequests.SetPerSandbox;
 import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.OperatorRequests.UndrainWorker;
@@ -53,17 +54,20 @@ public final class ModelRun {
     private final Map<String, FunctionSettings> settings = new HashMap<>();
     private final long[] nonces = new long[CLIENTS];
     private final boolean books;
+    private final boolean shares;
     private long term = 1;
 
     /**
-     * @param seed in every other eight of them clients and workers use bookings.
+     * @param seed in every other eight of them clients and workers use bookings; in every other 32
+     *     sandboxes are shared.
      */
     public ModelRun(final long seed) {
         books = (seed & 8) != 0;
+        shares = (seed & 32) != 0;
         entry = new ModelEntry(seed);
         random = entry.random;
         cell = entry.cell;
-        workers = new WorkerMoves(entry, books);
+        workers = new WorkerMoves(entry, books || shares);
         entry.apply(log -> log.newTerm(entry.timestampNs, term));
         entry.receive(new InitialiseCell(OPERATOR, 1, entry.settings));
         entry.receive(new SetPolicy(OPERATOR, 1, entry.policy));
@@ -190,6 +194,11 @@ public final class ModelRun {
         final String name = "f" + index;
         final FunctionSettings wanted = changed(index, name);
         entry.receive(new CreateFunction(OPERATOR, 2, wanted));
+        if (shares) {
+            entry.receive(
+                    new SetPerSandbox(
+                            OPERATOR, 10, wanted.tenant(), name, pick(1, 2, 2, 3, 4, 64)));
+        }
         final NaiveRecords.Function function = cell.function(wanted.tenant(), name);
         if (function != null) {
             functionIds.put(name, function.id);

@@ -6,6 +6,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The state machine against its naive twin, on seeded random commands; {@code -Dberth.seed=N} runs
@@ -25,6 +27,12 @@ class PlacementModelTest {
                                 FIRST_SEED, FIRST_SEED + Long.getLong("berth.seeds", SEEDS))
                         : LongStream.of(seed);
         return seeds.mapToObj(s -> DynamicTest.dynamicTest("seed " + s, () -> run(s)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {32, 33, 34, 40, 41, 42})
+    void shouldShareSandboxesAsItsTwin(final long seed) {
+        run(seed);
     }
 
     private static void run(final long seed) {

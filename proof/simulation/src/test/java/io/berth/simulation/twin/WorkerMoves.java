@@ -14,6 +14,7 @@ import io.berth.simulation.Messages;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Cancelling;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.twin.NaiveRecords.Slot;
 import io.berth.simulation.twin.NaiveRecords.Worker;
 import java.util.List;
 import java.util.Random;
@@ -78,10 +79,12 @@ final class WorkerMoves {
         final BookingUse use =
                 message(BookingUse.class, worker.sessionId, worker.id, worker.registrationEpoch);
         for (final Box box : worker.boxes.values()) {
-            if (box.held && use.bookings.size() < MOST_BOOKINGS && random.nextInt(3) > 0) {
-                final int runs = random.nextInt(40);
-                final int lastRun = random.nextInt(runs + 1);
-                use.add(box.id, box.token, runs * random.nextInt(20) * MS, runs, lastRun);
+            for (final Slot slot : box.held.values()) {
+                if (use.bookings.size() < MOST_BOOKINGS && random.nextInt(3) > 0) {
+                    final int runs = random.nextInt(40);
+                    final int lastRun = random.nextInt(runs + 1);
+                    use.add(box.id, slot.token, runs * random.nextInt(20) * MS, runs, lastRun);
+                }
             }
         }
         entry.receive(use);
@@ -154,20 +157,30 @@ final class WorkerMoves {
         for (int i = 0; i < 3 && box.is(SandboxState.IDLE); i++) {
             box = boxes.get(random.nextInt(boxes.size()));
         }
-        final WorkerEventKind kind = kindFor(box);
+        final Slot slot = someSlot(box);
+        final WorkerEventKind kind = kindFor(box, slot.holder);
         final RefuseReason reason =
                 kind != WorkerEventKind.REFUSED
                         ? RefuseReason.NONE
                         : random.nextInt(6) == 0
                                 ? RefuseReason.UNKNOWN_SANDBOX
                                 : RefuseReason.LEASE_OVER;
-        final long token = random.nextInt(25) == 0 ? 1 + random.nextInt(50) : box.token;
-        event(worker, box, kind, reason, token);
+        final long token = random.nextInt(25) == 0 ? 1 + random.nextInt(50) : slot.token;
+        event(worker, slot, kind, reason, token);
+    }
+
+    /** One that is held, or the first as it was. */
+    private Slot someSlot(final Box box) {
+        final List<Slot> held = box.heldSlots();
+        if (held.isEmpty()) {
+            return new Slot(box, 0, box.token);
+        }
+        return held.get(box.slots == 1 ? 0 : random.nextInt(held.size()));
     }
 
     private void event(
             final Worker worker,
-            final Box box,
+            final Slot slot,
             final WorkerEventKind kind,
             final RefuseReason reason,
             final long token) {
@@ -181,23 +194,28 @@ final class WorkerMoves {
                         worker.lastCommandIssued,
                         worker.lastEventApplied + 1,
                         entry.nextNumber++);
-        events.add(box.id, token, tookNs, 0, kind, reason);
+        events.add(slot.box.id, token, tookNs, slot.number, kind, reason);
         entry.receive(events);
     }
 
-    private WorkerEventKind kindFor(final Box box) {
+    private WorkerEventKind kindFor(final Box box, final Invocation holder) {
+        if (box.slots > 1 && random.nextInt(25) == 0) {
+            return WorkerEventKind.RETIRING;
+        }
         final int what = random.nextInt(100);
         return switch (box.state) {
             case STARTING -> what < 90 ? WorkerEventKind.STARTED : WorkerEventKind.START_FAILED;
             case IDLE -> what < 5 ? WorkerEventKind.STOPPED : WorkerEventKind.COMPLETED;
             case STOPPING ->
-                    box.held && what < 80 ? WorkerEventKind.TIMED_OUT : WorkerEventKind.STOPPED;
+                    !box.held.isEmpty() && what < 80
+                            ? WorkerEventKind.TIMED_OUT
+                            : WorkerEventKind.STOPPED;
             case STUCK -> what < 50 ? WorkerEventKind.TIMED_OUT : WorkerEventKind.STOPPED;
             case LOST -> WorkerEventKind.COMPLETED;
             default ->
-                    box.holder != null && box.holder.isBooking()
-                            ? kindForBooking(box.holder, what)
-                            : kindForRun(box.holder, what);
+                    holder != null && holder.isBooking()
+                            ? kindForBooking(holder, what)
+                            : kindForRun(holder, what);
         };
     }
 
