@@ -183,7 +183,8 @@ final class AdminAnswers {
                             FunctionInfo.class,
                             item,
                             startProblem,
-                            prefaces.functions.get(item.functionId())));
+                            prefaces.functions.get(item.functionId()),
+                            prefaces.perSandbox.getOrDefault(item.functionId(), 1)));
         }
         problems.clear();
         return new Page<>(items, nextCursor, reason);

@@ -38,6 +38,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetFeatureLevelEncoder;
 import io.berth.schemas.protocol.SetLeaseEncoder;
+import io.berth.schemas.protocol.SetPerSandboxEncoder;
 import io.berth.schemas.protocol.SetPolicyEncoder;
 import io.berth.schemas.protocol.SetStoragePolicyEncoder;
 import io.berth.schemas.protocol.SetTenantEncoder;
@@ -57,6 +58,9 @@ import java.util.List;
  * other within seconds, and seeks another when it is gone.
  */
 public final class AdminClient implements AutoCloseable {
+    /** Most calls that a sandbox can take at once. */
+    public static final int MAX_PER_SANDBOX = 64;
+
     private static final int DEFAULT_WEIGHT = 1;
     private static final int DEFAULT_TENANT_QUEUE = 100_000;
     private static final int MAX_CELL_EPOCH = 127;
@@ -142,6 +146,29 @@ public final class AdminClient implements AutoCloseable {
         }
         final SetBookingsEncoder message = questions.begin(new SetBookingsEncoder());
         return questions.command("set bookings", message.mode(mode).tenant(tenant).name(name));
+    }
+
+    /**
+     * Sets how many calls a sandbox of a function takes at once. Sandboxes with another number are
+     * replaced, as by a new version. {@link #createFunction} leaves it as it is.
+     * UNSUPPORTED_VERSION: the cell is below feature level 2.
+     *
+     * @param calls 1 to {@value #MAX_PER_SANDBOX}.
+     */
+    public AdminReply setPerSandbox(final String tenant, final String name, final int calls) {
+        checkName("tenant", tenant);
+        checkName("function name", name);
+        if (calls < 1 || calls > MAX_PER_SANDBOX) {
+            throw new IllegalArgumentException(
+                    "calls in a sandbox must be 1 to " + MAX_PER_SANDBOX + ": " + calls);
+        }
+        if (!knowsBookings()) {
+            return UNSUPPORTED;
+        }
+
+        final SetPerSandboxEncoder message = questions.begin(new SetPerSandboxEncoder());
+        return questions.command(
+                "set calls per sandbox", message.perSandbox(calls).tenant(tenant).name(name));
     }
 
     /** Whether the cell has feature level 2. Below, it answers no question about bookings. */

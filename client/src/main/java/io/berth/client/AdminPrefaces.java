@@ -17,6 +17,9 @@ final class AdminPrefaces {
     /** By function id. */
     final Map<Long, FunctionInfo.Bookings> functions = new HashMap<>();
 
+    /** Slots of a sandbox, by function id. */
+    final Map<Long, Integer> perSandbox = new HashMap<>();
+
     /** By invocation id. */
     final Map<Long, InvocationInfo.Booking> invocations = new HashMap<>();
 
@@ -26,6 +29,7 @@ final class AdminPrefaces {
     /** The question is answered. */
     void clear() {
         functions.clear();
+        perSandbox.clear();
         invocations.clear();
         cell = null;
         lease = null;
@@ -72,6 +76,7 @@ final class AdminPrefaces {
 
     private void take(final FunctionBookingsDecoder.FunctionsDecoder one) {
         functions.put(one.functionId(), RecordFields.read(FunctionInfo.Bookings.class, one));
+        perSandbox.put(one.functionId(), one.perSandbox());
     }
 
     private void take(final InvocationBookingsDecoder.BookingsDecoder one) {

@@ -11,6 +11,7 @@ import io.berth.schemas.protocol.BookingMode;
  * @param scaleUpTokens sandboxes that may be started on demand now.
  * @param startProblem why its last start failed, empty where that is not so.
  * @param bookings null: the cell is below feature level 2.
+ * @param perSandbox calls that a sandbox takes at once.
  */
 public record FunctionInfo(
         long functionId,
@@ -26,13 +27,14 @@ public record FunctionInfo(
         long spillOvers,
         int scaleUpTokens,
         String startProblem,
-        Bookings bookings) {
+        Bookings bookings,
+        int perSandbox) {
     /**
      * The bookings of a function.
      *
      * @param mode what {@link AdminClient#setBookings} sets.
      * @param allowed whether mode and time limit allow bookings.
-     * @param held slots that they hold; these are part of {@code inFlight} and {@code busy}.
+     * @param held slots that they hold; these are part of {@code inFlight}.
      * @param running those that were running most of the time when their workers last told, as they
      *     do once a second.
      */
@@ -66,6 +68,7 @@ public record FunctionInfo(
                 spillOvers,
                 scaleUpTokens,
                 "",
-                null);
+                null,
+                1);
     }
 }

@@ -81,6 +81,11 @@ final class CellMetrics {
             samples.add("berth_function_queued", "Calls that wait", one.queued(), labels);
             samples.add("berth_function_sandboxes", "Sandboxes", one.sandboxes(), labels);
             samples.add(
+                    "berth_function_slots_per_sandbox",
+                    "Calls that a sandbox takes at once",
+                    one.perSandbox(),
+                    labels);
+            samples.add(
                     "berth_function_failed_starts",
                     "Starts in a row that failed",
                     one.failedStarts(),

@@ -74,6 +74,7 @@ public record CellOverview(
      * A function in use.
      *
      * @param reserved its own limit, -1: it has none.
+     * @param perSandbox calls that a sandbox takes at once.
      * @param failedStarts in a row.
      * @param runNs of all its {@code runs} together.
      */
@@ -84,6 +85,7 @@ public record CellOverview(
             long reserved,
             int queued,
             int sandboxes,
+            int perSandbox,
             int failedStarts,
             long runs,
             long runNs,

@@ -133,6 +133,7 @@ final class OverviewMaker {
                         : -1,
                 table.get(function, FunctionTable.QUEUED),
                 table.get(function, FunctionTable.SANDBOXES),
+                table.perSandbox(function),
                 table.get(function, FunctionTable.FAILED_STARTS),
                 tally.runs,
                 tally.runNs,

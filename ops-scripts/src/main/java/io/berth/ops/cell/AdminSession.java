@@ -65,6 +65,13 @@ public class AdminSession implements AutoCloseable {
                 .version();
     }
 
+    /** Sets how many calls a sandbox of a function takes at once. */
+    public void setPerSandbox(final String tenant, final String name, final int calls) {
+        order(
+                "set calls per sandbox of " + tenant + "/" + name,
+                () -> client.setPerSandbox(tenant, name, calls));
+    }
+
     /** Sets whether a function gets bookings. */
     public void setBookings(final String tenant, final String name, final BookingMode mode) {
         order(

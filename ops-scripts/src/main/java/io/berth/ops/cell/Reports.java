@@ -46,6 +46,7 @@ public final class Reports {
         map.put("keepAliveMs", settings.keepAliveNs() / NS_PER_MS);
         map.put("expectedStartUpMs", settings.expectedStartUpNs() / NS_PER_MS);
         map.put("memoryMb", settings.memoryMb());
+        map.put("perSandbox", function.perSandbox());
         map.put("reservedConcurrency", reserved(settings));
         map.put("maxQueued", settings.maxQueued());
         map.put("provisionedRequested", settings.provisionedConcurrency());

@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.client.AdminClient;
 import io.berth.client.FunctionSettings;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
@@ -98,6 +99,18 @@ final class FunctionSettingsOptions extends SettingOptions {
                     "Whether clients may keep its slots from call to call: on, off, or auto: with a time limit of at most 60s (new functions: auto).")
     private String bookings;
 
+    @Option(
+            names = "--per-sandbox",
+            paramLabel = "N",
+            description =
+                    "Calls that a sandbox takes at once, 1 to 64; they share its memory (new functions: 1).")
+    private Integer perSandbox;
+
+    /** The number that is given, or else this one. */
+    int perSandbox(final int otherwise) {
+        return given(perSandbox, otherwise);
+    }
+
     /** The mode that is given, or else this one. */
     BookingMode bookings(final BookingMode otherwise) {
         return bookings == null
@@ -109,6 +122,9 @@ final class FunctionSettingsOptions extends SettingOptions {
     void checkLevel(final AdminSession cell) {
         if (bookings != null) {
             cell.checkBookings("--bookings");
+        }
+        if (perSandbox(1) > 1) {
+            cell.checkBookings("--per-sandbox");
         }
     }
 
@@ -146,6 +162,7 @@ final class FunctionSettingsOptions extends SettingOptions {
         Checks.check(
                 keepAlive == null || keepAlive.compareTo(SHORTEST) >= 0,
                 "--keep-alive starts at 1ms");
+        Checks.range("--per-sandbox", perSandbox(1), 1, AdminClient.MAX_PER_SANDBOX);
         Checks.check(maxQueued == null || maxQueued >= 0, "--max-queued starts at 0");
         Checks.check(
                 reserved == null || reserved < FunctionSettings.NONE_RESERVED,

@@ -65,6 +65,7 @@ public final class FunctionsCommand {
                     cell.findFunction(wanted.tenant(), wanted.name()),
                     wanted,
                     settings.bookings(BookingMode.AUTO),
+                    settings.perSandbox(1),
                     output);
         }
     }
@@ -97,6 +98,7 @@ public final class FunctionsCommand {
                     before,
                     settings.laidOn(before.settings()),
                     settings.bookings(modeOf(before)),
+                    settings.perSandbox(before.perSandbox()),
                     output);
         }
     }
@@ -212,21 +214,30 @@ public final class FunctionsCommand {
             final FunctionInfo before,
             final FunctionSettings wanted,
             final BookingMode bookings,
+            final int perSandbox,
             final Output output) {
         final PrintStream out = output.out();
-        final int version = cell.createFunction(wanted);
+        cell.createFunction(wanted);
+        if (perSandbox != (before == null ? 1 : before.perSandbox())) {
+            cell.setPerSandbox(wanted.tenant(), wanted.name(), perSandbox);
+        }
         if (bookings != modeOf(before)) {
             cell.setBookings(wanted.tenant(), wanted.name(), bookings);
         }
+        final FunctionInfo now = cell.describeFunction(wanted.tenant(), wanted.name());
         out.println(
-                "function " + wanted.tenant() + "/" + wanted.name() + " has version " + version);
+                "function "
+                        + wanted.tenant()
+                        + "/"
+                        + wanted.name()
+                        + " has version "
+                        + now.version());
         if (wanted.kind() == SandboxKind.HANDLER && CodeContent.in(wanted.code()).isEmpty()) {
             out.println(
                     "this version goes by the path of its jar alone: new code needs another"
                             + " path, or this command where the jar can be read");
         }
-        final Map<String, Object> after =
-                Reports.of(cell.describeFunction(wanted.tenant(), wanted.name()));
+        final Map<String, Object> after = Reports.of(now);
         if (before != null) {
             SettingChanges.between(Reports.of(before), after, SettingChanges.FUNCTION)
                     .forEach(out::println);

@@ -18,6 +18,7 @@ final class SettingChanges {
                     "keepAliveMs",
                     "expectedStartUpMs",
                     "memoryMb",
+                    "perSandbox",
                     "reservedConcurrency",
                     "maxQueued",
                     "provisionedRequested",

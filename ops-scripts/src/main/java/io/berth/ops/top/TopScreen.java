@@ -34,6 +34,8 @@ public final class TopScreen {
     /** Of the widest table without its names. */
     private static final int NUMBERS_WIDTH = 56;
 
+    private static final int SLOTS_WIDTH = 8;
+
     private final Deque<CellLook> looks = new ArrayDeque<>();
     private final String cellName;
 
@@ -175,16 +177,25 @@ public final class TopScreen {
     }
 
     private static List<String> functions(final Rates rates, final int width) {
-        return TextTable.of(rates.functions())
-                .column("FUNCTION", one -> shorten(one.name(), width))
-                .column("RUNS/S", one -> number(one.runs()))
-                .column("RUN MS", one -> one.runNs() < 0 ? "-" : number(one.runNs() / 1e6))
-                .column("COLD/S", one -> number(one.cold()))
-                .column("REFUSED/S", one -> number(one.refused()))
-                .column("BUSY", one -> one.now().inFlight())
-                .column("LIMIT", one -> one.now().reserved() < 0 ? "-" : one.now().reserved())
-                .column("QUEUED", one -> one.now().queued())
-                .lines();
+        final boolean isAnyShared =
+                rates.functions().stream().anyMatch(one -> one.now().perSandbox() > 1);
+        final int nameWidth = isAnyShared ? width - SLOTS_WIDTH : width;
+        final TextTable<Rates.OfFunction> table =
+                TextTable.of(rates.functions())
+                        .column("FUNCTION", one -> shorten(one.name(), nameWidth))
+                        .column("RUNS/S", one -> number(one.runs()))
+                        .column("RUN MS", one -> one.runNs() < 0 ? "-" : number(one.runNs() / 1e6))
+                        .column("COLD/S", one -> number(one.cold()))
+                        .column("REFUSED/S", one -> number(one.refused()))
+                        .column("BUSY", one -> one.now().inFlight())
+                        .column(
+                                "LIMIT",
+                                one -> one.now().reserved() < 0 ? "-" : one.now().reserved())
+                        .column("QUEUED", one -> one.now().queued());
+        if (isAnyShared) {
+            table.column("SLOTS", one -> one.now().sandboxes() + "x" + one.now().perSandbox());
+        }
+        return table.lines();
     }
 
     private static List<String> tenants(final CellOverview cell, final int width) {

@@ -104,6 +104,8 @@ class FunctionSettingsOptionsTest {
         assertThrows(UserError.class, () -> given("--reserved", "4294967295"));
         assertThrows(UserError.class, () -> given("--scale-up", "0"));
         assertThrows(UserError.class, () -> given("--timeout", "0ms"));
+        assertThrows(UserError.class, () -> given("--per-sandbox", "0"));
+        assertThrows(UserError.class, () -> given("--per-sandbox", "65"));
     }
 
     @Test
@@ -129,6 +131,7 @@ class FunctionSettingsOptionsTest {
                 info(STORED),
                 wanted,
                 BookingMode.AUTO,
+                1,
                 new Output(new PrintStream(out, true, StandardCharsets.UTF_8), System.err));
 
         assertEquals(

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class TopScreenTest {
     private final TopScreen screen = new TopScreen("prod");
+    private int perSandbox = 1;
 
     /** So many runs of 2 ms by that second, of each of 40 functions. */
     private void look(final int term, final int second, final long runs) {
@@ -46,7 +47,8 @@ class TopScreenTest {
                                                         0,
                                                         -1,
                                                         0,
-                                                        0,
+                                                        16,
+                                                        perSandbox,
                                                         0,
                                                         runs,
                                                         runs * 2_000_000,
@@ -96,5 +98,12 @@ class TopScreenTest {
         assertShows("placed/s 0");
         look(2, 6, 5_001);
         assertShows("placed/s 0.5 (warm 0.5)");
+    }
+
+    @Test
+    void shouldShowSlotsWhereSandboxesAreShared() {
+        perSandbox = 64;
+        look(1, 0, 0);
+        assertShows("t/0?" + "f".repeat(11) + "~ 0 - 0 0 0 - 0 16x64");
     }
 }

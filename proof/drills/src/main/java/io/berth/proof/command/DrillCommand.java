@@ -1,5 +1,6 @@
 package io.berth.proof.command;
 
+import io.berth.client.AdminClient;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
@@ -95,6 +96,14 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             description = "Keep the logs and data of each drill under this directory.")
     private Path keep;
 
+    @Option(
+            names = "--per-sandbox",
+            paramLabel = "N",
+            defaultValue = "1",
+            description =
+                    "Calls that a sandbox of each function takes at once, 1 to 64 (default: ${DEFAULT-VALUE}).")
+    private int perSandbox;
+
     @Mixin private BookingOptions bookings;
 
     @Override
@@ -104,6 +113,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             return;
         }
         Checks.range("--rate", rate, 10, 10_000);
+        Checks.range("--per-sandbox", perSandbox, 1, AdminClient.MAX_PER_SANDBOX);
         Checks.range("--rounds", rounds, 0, 1_000);
         Checks.check(
                 "default".equals(profile) || "fast".equals(profile),
@@ -151,7 +161,8 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
                         3,
                         rounds,
                         keep == null ? null : directory(),
-                        !measuresOnly);
+                        !measuresOnly,
+                        perSandbox);
         final List<DrillReport> reports = new ArrayList<>();
         final DrillRunner runner = new DrillRunner(settings, progress::event);
         try (Cleanup cleanup = new Cleanup("berth-end-drill", runner::close)) {
@@ -199,6 +210,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         map.put("machine", Machine.describe());
         map.put("profile", profile);
         map.put("ratePerSecond", rate);
+        map.put("perSandbox", perSandbox);
         map.put("drills", reports.stream().map(DrillReport::toMap).toList());
         return map;
     }

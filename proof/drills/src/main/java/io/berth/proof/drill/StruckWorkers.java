@@ -55,9 +55,11 @@ final class StruckWorkers {
                 .filter(invocation -> invocation.function().equals(function))
                 .filter(invocation -> invocation.state() == InvocationState.PLACED)
                 .filter(invocation -> names.contains(invocation.worker()) == isHere)
-                .map(InvocationInfo::sandboxId)
-                .distinct()
-                .count();
+                .collect(Collectors.groupingBy(InvocationInfo::sandboxId))
+                .values()
+                .stream()
+                .mapToLong(held -> Math.min(held.size(), ctx.settings().perSandbox()))
+                .sum();
     }
 
     /** Waits until a function holds all its slots, some of them on every one of them. */
@@ -189,7 +191,10 @@ final class StruckWorkers {
         final String function = ctx.name() + "-after";
         ctx.createFunction(function, Duration.ofSeconds(60));
         final DrillLoad load =
-                ctx.load(ctx.shape(function).withRate(40).withRunTime(Duration.ofMillis(500)));
+                ctx.load(
+                        ctx.shape(function)
+                                .withRate(40 * ctx.settings().perSandbox())
+                                .withRunTime(Duration.ofMillis(500)));
         load.awaitMoreEnds(60);
         load.stop();
         final List<Long> ids = infos().stream().map(WorkerInfo::workerId).toList();

@@ -21,11 +21,16 @@ public final class WorkerDrills {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration WAITS = Duration.ofMinutes(3);
-    private static final int SLOTS = 6;
+    private static final int SANDBOXES = 6;
     private static final long MOST_RUN_MS = 3_000;
     private static final int ZONES = 3;
 
     private WorkerDrills() {}
+
+    /** Of a function at its limit: enough for sandboxes on every worker. */
+    private static int slots(final DrillContext ctx) {
+        return SANDBOXES * ctx.settings().perSandbox();
+    }
 
     private static int halfRate(final DrillContext ctx) {
         return Math.max(1, ctx.settings().ratePerSecond() / 2);
@@ -36,7 +41,7 @@ public final class WorkerDrills {
             final DrillContext ctx, final String function, final long runMs) {
         return ctx.load(
                 ctx.shape(function)
-                        .withRate(SLOTS * 1_000 / (int) runMs + 1)
+                        .withRate(slots(ctx) * 1_000 / (int) runMs + 1)
                         .withRunTime(Duration.ofMillis(runMs))
                         .withDeadline(WAITS));
     }
@@ -82,7 +87,7 @@ public final class WorkerDrills {
         final String function = ctx.name() + "-limited";
         ctx.createFunction(ctx.name() + "-once", LONG);
         ctx.createFunction(ctx.name() + "-safe", LONG);
-        ctx.createFunction(function, timeout, SLOTS);
+        ctx.createFunction(function, timeout, slots(ctx));
         final LoadShape half =
                 ctx.shape(ctx.name() + "-once")
                         .withRate(halfRate(ctx))
@@ -93,16 +98,16 @@ public final class WorkerDrills {
         final DrillLoad limited =
                 atLimit(ctx, function, Math.min(MOST_RUN_MS, timeout.toMillis() * 4 / 5));
         once.awaitMoreEnds(3 * halfRate(ctx));
-        struck.awaitRunning(function, SLOTS);
+        struck.awaitRunning(function, slots(ctx));
         final long strikeNs = ctx.strike(Signal.KILL, victims);
         ctx.step("SIGKILL to %s", victims.stream().map(LocalProcess::name).toList());
         struck.awaitGone(strikeNs);
         final long goneNs = System.nanoTime();
-        struck.checkStillCounted(function, SLOTS);
+        struck.checkStillCounted(function, slots(ctx));
         once.awaitMoreEnds(halfRate(ctx));
         long heldMs = 0;
         if (!isRestartedAtOnce) {
-            struck.awaitHeld(function, SLOTS, true);
+            struck.awaitHeld(function, slots(ctx), true);
             heldMs = Harness.msSince(goneNs);
             ctx.measured("slotsFreeMs", Harness.msSince(strikeNs));
         }
@@ -112,7 +117,7 @@ public final class WorkerDrills {
         struck.awaitBack();
         ctx.measured("backMs", Harness.msSince(restartNs));
         if (isRestartedAtOnce) {
-            struck.awaitHeld(function, SLOTS, false);
+            struck.awaitHeld(function, slots(ctx), false);
             heldMs = Harness.msSince(goneNs);
             ctx.measured("slotsFreeMs", Harness.msSince(strikeNs));
         }
@@ -196,12 +201,12 @@ public final class WorkerDrills {
         final SandboxCount sandboxes = SandboxCount.of(ctx.cluster());
         long strikeNs = 0;
         for (final Duration stall : stalls) {
-            struck.awaitRunning(function, SLOTS);
+            struck.awaitRunning(function, slots(ctx));
             ctx.step("SIGSTOP to %s for %d ms", victim.name(), stall.toMillis());
             strikeNs = ctx.strike(Signal.STOP, victim);
             if (isPastGrace) {
                 struck.awaitGone(strikeNs);
-                struck.checkStillCounted(function, SLOTS);
+                struck.checkStillCounted(function, slots(ctx));
             }
             final long leftMs = stall.toMillis() - Harness.msSince(strikeNs);
             Await.until(Duration.ofMillis(Math.max(0, leftMs)), () -> !victim.isRunning());
@@ -234,7 +239,7 @@ public final class WorkerDrills {
     private static void createHandler(
             final DrillContext ctx, final Path jar, final String function) {
         ctx.createFunction(
-                Harness.synthetic(DrillContext.TENANT, function, TIMEOUT, SLOTS, 100_000)
+                Harness.synthetic(DrillContext.TENANT, function, TIMEOUT, slots(ctx), 100_000)
                         .with(
                                 s -> {
                                     s.kind = SandboxKind.HANDLER;

@@ -95,6 +95,9 @@ public final class DrillContext extends Harness {
     @Override
     public void createFunction(final FunctionSettings function) {
         super.createFunction(function);
+        if (settings.perSandbox() > 1) {
+            operator().setPerSandbox(function.tenant(), function.name(), settings.perSandbox());
+        }
         if (function.reservedConcurrency() != FunctionSettings.NONE_RESERVED) {
             limited.put(function.name(), function);
         }

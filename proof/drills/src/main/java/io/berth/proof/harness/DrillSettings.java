@@ -15,6 +15,7 @@ import java.nio.file.Path;
  *     in a temporary directory that goes with it.
  * @param judgesTimes whether a time above its bound fails a drill; not on a machine that does other
  *     work besides: there times are measured only.
+ * @param perSandbox calls that a sandbox of each function takes at once.
  */
 public record DrillSettings(
         String failoverProfile,
@@ -24,33 +25,66 @@ public record DrillSettings(
         int workers,
         int rounds,
         Path keep,
-        boolean judgesTimes) {
+        boolean judgesTimes,
+        int perSandbox) {
     /** Three nodes and three workers with the default timings, 200 invocations a second. */
     public static DrillSettings defaults() {
-        return new DrillSettings("default", 200, 1, 3, 3, 5, null, true);
+        return new DrillSettings("default", 200, 1, 3, 3, 5, null, true, 1);
     }
 
     /** The same with another rate. */
     public DrillSettings withRate(final int perSecond) {
         return new DrillSettings(
-                failoverProfile, perSecond, seed, nodes, workers, rounds, keep, judgesTimes);
+                failoverProfile,
+                perSecond,
+                seed,
+                nodes,
+                workers,
+                rounds,
+                keep,
+                judgesTimes,
+                perSandbox);
     }
 
     /** The same with another number of workers. */
     public DrillSettings withWorkers(final int count) {
         return new DrillSettings(
-                failoverProfile, ratePerSecond, seed, nodes, count, rounds, keep, judgesTimes);
+                failoverProfile,
+                ratePerSecond,
+                seed,
+                nodes,
+                count,
+                rounds,
+                keep,
+                judgesTimes,
+                perSandbox);
     }
 
     /** The same with another number of rounds and another seed. */
     public DrillSettings withRounds(final int count, final long from) {
         return new DrillSettings(
-                failoverProfile, ratePerSecond, from, nodes, workers, count, keep, judgesTimes);
+                failoverProfile,
+                ratePerSecond,
+                from,
+                nodes,
+                workers,
+                count,
+                keep,
+                judgesTimes,
+                perSandbox);
     }
 
     /** The same with times measured and not judged. */
     public DrillSettings withTimesMeasuredOnly() {
         return new DrillSettings(
-                failoverProfile, ratePerSecond, seed, nodes, workers, rounds, keep, false);
+                failoverProfile,
+                ratePerSecond,
+                seed,
+                nodes,
+                workers,
+                rounds,
+                keep,
+                false,
+                perSandbox);
     }
 }
