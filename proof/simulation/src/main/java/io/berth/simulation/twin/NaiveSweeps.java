@@ -90,7 +90,7 @@ abstract class NaiveSweeps extends NaiveFleet {
             }
             case REPORT -> judge(box);
             case STOP_ALL -> {
-                if (isOver(box.worker)) {
+                if (isOver(box.worker) && box.worker.isConnected()) {
                     stop(box);
                 }
             }
