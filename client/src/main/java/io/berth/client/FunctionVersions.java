@@ -40,6 +40,13 @@ public record FunctionVersions(
         return qualifiers.stream().filter(one -> !one.isAlias()).toList();
     }
 
+    /** As {@link #find}, of {@code NAME:QUALIFIER}. */
+    public Qualifier findQualified(final String qualified) {
+        return qualified.startsWith(name + ':')
+                ? find(qualified.substring(name.length() + 1))
+                : null;
+    }
+
     /** By name. */
     public List<Qualifier> aliases() {
         return qualifiers.stream()

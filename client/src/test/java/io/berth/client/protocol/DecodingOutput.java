@@ -9,6 +9,7 @@ import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
+import io.berth.schemas.protocol.ResolveRouteDecoder;
 import io.berth.wire.StructureCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,9 @@ public abstract class DecodingOutput implements ClientOutput {
                     onResync(new ClientResyncDecoder().wrapAndApplyHeader(message, 0, header));
             case ResolveFunctionDecoder.TEMPLATE_ID ->
                     onResolve(new ResolveFunctionDecoder().wrapAndApplyHeader(message, 0, header));
+            case ResolveRouteDecoder.TEMPLATE_ID ->
+                    onResolveRoute(
+                            new ResolveRouteDecoder().wrapAndApplyHeader(message, 0, header));
             case ClientGoodbyeDecoder.TEMPLATE_ID ->
                     onGoodbye(new ClientGoodbyeDecoder().wrapAndApplyHeader(message, 0, header));
             case HeldCallsDecoder.TEMPLATE_ID ->
@@ -71,6 +75,10 @@ public abstract class DecodingOutput implements ClientOutput {
     }
 
     protected boolean onResolve(final ResolveFunctionDecoder message) {
+        return isTaken();
+    }
+
+    protected boolean onResolveRoute(final ResolveRouteDecoder message) {
         return isTaken();
     }
 

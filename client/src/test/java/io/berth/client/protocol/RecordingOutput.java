@@ -7,6 +7,7 @@ import io.berth.schemas.protocol.ClientResyncDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
+import io.berth.schemas.protocol.ResolveRouteDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -136,6 +137,12 @@ final class RecordingOutput extends DecodingOutput {
                         + message.tenant()
                         + "/"
                         + message.name());
+    }
+
+    @Override
+    protected boolean onResolveRoute(final ResolveRouteDecoder message) {
+        return say(
+                "route " + message.correlationId() + " " + message.tenant() + "/" + message.name());
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
 import io.berth.client.AdminKeys;
 import io.berth.client.AdminReply;
+import io.berth.client.AdminVersions;
 import io.berth.client.CallId;
 import io.berth.client.CellEpochInfo;
 import io.berth.client.CellStatus;
@@ -11,6 +12,7 @@ import io.berth.client.DigestMarkInfo;
 import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
+import io.berth.client.FunctionVersions;
 import io.berth.client.HeldCallsInfo;
 import io.berth.client.InvocationInfo;
 import io.berth.client.PolicyInfo;
@@ -25,8 +27,10 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import io.berth.wire.KeyOrder;
+import io.berth.wire.Qualifier;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -59,6 +63,7 @@ public class AdminSession implements AutoCloseable {
 
     /** Creates a function or changes it: a new version where a sandbox would differ. @return it. */
     public int createFunction(final FunctionSettings settings) {
+        checkNoVersion(settings);
         return order(
                         "create function " + settings.tenant() + "/" + settings.name(),
                         () -> client.createFunction(known(settings)))
@@ -86,9 +91,88 @@ public class AdminSession implements AutoCloseable {
         }
     }
 
-    /** Deletes a function. */
+    /** Deletes a function, a version or an alias. */
     public void deleteFunction(final String tenant, final String name) {
-        order("delete function " + tenant + "/" + name, () -> client.deleteFunction(tenant, name));
+        final String what = "delete function " + tenant + "/" + name;
+        final FunctionVersions owner = ownerOf(tenant, name);
+        if (owner == null) {
+            order(what, () -> client.deleteFunction(tenant, name));
+            return;
+        }
+        final Qualifier found = owner.findQualified(name);
+        final List<String> aliases = owner.aliasesOf(found.route().version());
+        if (!found.isAlias() && !aliases.isEmpty()) {
+            throw new CheckFailed(
+                    "cannot "
+                            + what
+                            + ": first point these aliases elsewhere: "
+                            + String.join(", ", aliases));
+        }
+        changeVersions(what, versions -> versions.delete(owner, found));
+    }
+
+    /** The versions and aliases of a function. */
+    public FunctionVersions versions(final String tenant, final String name) {
+        final FunctionVersions read =
+                asking("list versions", () -> client.versions().read(tenant, name));
+        if (!read.exists()) {
+            throw new CheckFailed(noFunction(tenant, name));
+        }
+        return read;
+    }
+
+    /** The function whose version or alias is called so; null: it is none. */
+    public FunctionVersions ownerOf(final String tenant, final String name) {
+        final int colon = name.lastIndexOf(':');
+        final FunctionInfo base =
+                colon < 1 || name.endsWith(Qualifier.LATEST)
+                        ? null
+                        : findFunction(tenant, name.substring(0, colon));
+        if (base == null
+                || base.bookings() == null
+                || ownerOf(tenant, base.settings().name()) != null) {
+            return null;
+        }
+        final FunctionVersions read = versions(tenant, base.settings().name());
+        return read.findQualified(name) == null ? null : read;
+    }
+
+    /** Changes versions or aliases. @return the number of the newest version. */
+    public int changeVersions(final String what, final Function<AdminVersions, AdminReply> change) {
+        final AdminReply reply = asking(what, () -> change.apply(client.versions()));
+        final String why =
+                switch (reply.reason()) {
+                    case ALREADY_EXISTS ->
+                            "the function was changed at the same time: look at 'berth functions versions', then try again";
+                    case TOO_MANY_FUNCTIONS ->
+                            "a function has at most %s versions and %s aliases, within the cell's bound of functions: delete some"
+                                    .formatted(Qualifier.MAX_VERSIONS, Qualifier.MAX_ALIASES);
+                    case PROVISIONED_TOO_HIGH ->
+                            "all versions together would keep more sandboxes than calls may be in flight";
+                    default -> null;
+                };
+        if (why != null) {
+            throw new CheckFailed("cannot " + what + ": " + why);
+        }
+        return check(what, reply).version();
+    }
+
+    /** The cell refuses this, too, but does not say what would be right. */
+    private void checkNoVersion(final FunctionSettings wanted) {
+        final FunctionVersions owner = ownerOf(wanted.tenant(), wanted.name());
+        if (owner != null
+                && !wanted.equals(
+                        describeFunction(wanted.tenant(), wanted.name())
+                                .settings()
+                                .with(
+                                        s ->
+                                                s.provisionedConcurrency =
+                                                        wanted.provisionedConcurrency()))) {
+            throw new CheckFailed(
+                    "a published version takes only 'set --provisioned': change "
+                            + owner.name()
+                            + ", and publish again");
+        }
     }
 
     /** One function with its counts; null: there is none of that name. */
@@ -113,7 +197,10 @@ public class AdminSession implements AutoCloseable {
     public FunctionInfo describeFunction(final String tenant, final String name) {
         final FunctionInfo found = findFunction(tenant, name);
         if (found == null) {
-            throw new CheckFailed(noFunction(tenant, name));
+            throw new CheckFailed(
+                    ownerOf(tenant, name) == null
+                            ? noFunction(tenant, name)
+                            : tenant + "/" + name + " is an alias: see 'berth functions alias'");
         }
         return found;
     }

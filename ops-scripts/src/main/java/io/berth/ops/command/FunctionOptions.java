@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.wire.Qualifier;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,7 +20,7 @@ final class FunctionOptions {
     private String tenant;
 
     String name() {
-        return Names.check("NAME", name);
+        return Qualifier.isPossibleFunction(name) ? name : Names.check("NAME", name);
     }
 
     String tenant() {

@@ -30,6 +30,10 @@ import picocli.CommandLine.Option;
     FunctionsCommand.ListCommand.class,
     FunctionsCommand.DescribeCommand.class,
     FunctionsCommand.DeleteCommand.class,
+    VersionCommands.PublishCommand.class,
+    VersionCommands.ListCommand.class,
+    VersionCommands.AliasCommand.class,
+    VersionCommands.RollbackCommand.class,
     HelpCommand.class
 })
 public final class FunctionsCommand {
@@ -131,7 +135,13 @@ public final class FunctionsCommand {
                 functions.stream()
                         .map(function -> function.settings().name())
                         .forEach(
-                                name -> Names.warn(output, "function", name, NameText.fault(name)));
+                                name ->
+                                        Names.warn(
+                                                output,
+                                                "function",
+                                                name,
+                                                NameText.fault(
+                                                        name.replaceFirst("(?<=.):[0-9]+$", ""))));
             }
             return Map.of("functions", functions.stream().map(Reports::of).toList());
         }
@@ -190,7 +200,8 @@ public final class FunctionsCommand {
     @Command(
             name = "delete",
             description =
-                    "Deletes a function: idle sandboxes stop, what waits is rejected, what runs goes on to its end.")
+                    "Deletes a function with its versions, or only NAME:VERSION or NAME:ALIAS: "
+                            + "idle sandboxes stop, what waits is rejected, what runs goes on to its end.")
     static final class DeleteCommand extends WritingCommand {
         @Mixin private FunctionOptions function;
 

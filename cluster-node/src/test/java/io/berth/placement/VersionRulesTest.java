@@ -1,0 +1,259 @@
+package io.berth.placement;
+
+import static io.berth.schemas.protocol.FunctionAction.DELETE;
+import static io.berth.schemas.protocol.FunctionAction.PROVISION;
+import static io.berth.schemas.protocol.FunctionAction.PUBLISH;
+import static io.berth.schemas.protocol.FunctionAction.ROLL_BACK;
+import static io.berth.schemas.protocol.RejectReason.ALREADY_EXISTS;
+import static io.berth.schemas.protocol.RejectReason.INVALID_ARGUMENT;
+import static io.berth.schemas.protocol.RejectReason.NONE;
+import static io.berth.schemas.protocol.RejectReason.PROVISIONED_TOO_HIGH;
+import static io.berth.schemas.protocol.RejectReason.TOO_MANY_FUNCTIONS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.placement.OperatorRequests.CreateFunction;
+import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.VersionMessages.ChangeFunction;
+import io.berth.placement.VersionMessages.DeployFunction;
+import io.berth.placement.VersionMessages.FunctionRoute;
+import io.berth.placement.VersionMessages.Guard;
+import io.berth.placement.VersionMessages.VersionPage;
+import io.berth.schemas.protocol.FunctionPageDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.wire.Qualifier;
+import io.berth.wire.Route;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Test;
+
+class VersionRulesTest {
+    private final Cell cell = Cell.started();
+    private final Robots robots = new Robots(cell);
+    private final Cell.Worker worker = robots.add("w", 0, 4096);
+    private final Publisher operator = new Publisher(cell);
+    private final Cell.Client client = cell.client();
+
+    private static FunctionMaker f(final String code) {
+        return FunctionMaker.named("f").code(code);
+    }
+
+    private Said call(final int slot, final long function, final int flags) {
+        client.invoke(slot, 1, function, flags);
+        robots.settle();
+        return cell.out.last("placed");
+    }
+
+    @Test
+    void shouldKeepWhatAVersionRunsAndPublishTheSameOnlyOnce() {
+        final long first = operator.publish(f("a"));
+        assertEquals(first, operator.publish(f("a").maxQueued(7)));
+        assertNotEquals(first, operator.publish(f("b").memoryMb(256).maxQueued(9)));
+        assertEquals(
+                FunctionMaker.named("f:1").code("a").maxQueued(9).settings(),
+                operator.describe("f:1").settings());
+        assertEquals(
+                INVALID_ARGUMENT, operator.put(FunctionMaker.named("f:1").code("c").maxQueued(9)));
+        assertEquals(operator.resolve("f").functionId, operator.resolve("f:$LATEST").functionId);
+    }
+
+    @Test
+    void shouldShareOneReservationAndServeTheVersionsFirstCome() {
+        final long one = operator.publish(f("a").reserved(2));
+        final long two = operator.publish(f("b").reserved(2));
+        final long base = operator.resolve("f").functionId;
+        robots.complete(call(0, two, 0));
+        final Said running = call(1, one, 0);
+        call(2, base, 0);
+        call(3, two, 0);
+        final Said rejected = cell.out.only("rejected");
+        assertEquals(
+                List.of(RejectReason.FUNCTION_CONCURRENCY, base, 2L, 2L),
+                List.of(
+                        rejected.args()[4],
+                        rejected.longArg(6),
+                        rejected.longArg(7),
+                        rejected.longArg(8)));
+        call(4, two, Cell.MAY_WAIT);
+        call(5, one, Cell.MAY_WAIT);
+        robots.restart();
+        robots.complete(running);
+        assertEquals(two, cell.out.last("placed").longArg(10));
+        assertEquals(1, operator.describe("f:1").queued());
+    }
+
+    @Test
+    void shouldRecallTheBookingOfAnotherVersion() {
+        worker.use();
+        final long one = operator.publish(f("a").reserved(1));
+        final long two = operator.publish(f("b").reserved(1));
+        final Said booking = call(0, one, Cell.MAY_BOOK);
+        call(1, two, Cell.MAY_BOOK);
+        assertEquals(booking.longArg(6), cell.out.only("recallBooking").longArg(4));
+        worker.bookingOver(WorkerEventKind.BOOKING_ENDED, booking, 1);
+        robots.settle();
+        assertEquals(two, cell.out.last("placed").longArg(10));
+    }
+
+    @Test
+    void shouldEndAsManyBookingsOfVersionsAsALowerReservationNeeds() {
+        worker.use();
+        for (int i = 0; i < 3; i++) {
+            call(i, operator.publish(f("v" + i).reserved(3)), Cell.MAY_BOOK);
+        }
+        operator.put(f("v2").reserved(1));
+        assertEquals(2, cell.out.all("revokeToken").size());
+    }
+
+    @Test
+    void shouldCountADeletedVersionUntilItsRunEndsAndNeverGiveItsNumberAgain() {
+        final Said running = call(0, operator.publish(f("a").reserved(1)), 0);
+        operator.alias("live", Route.to(1));
+        assertEquals(INVALID_ARGUMENT, operator.delete("f:1"));
+        operator.change(DELETE, "live", Route.to(0), 0);
+        assertEquals(NONE, operator.delete("f:1"));
+        call(1, operator.publish(f("a").reserved(1)), Cell.MAY_WAIT);
+        assertEquals(1, operator.describe("f:2").queued());
+        robots.complete(running);
+        assertEquals(1, operator.describe("f:2").inFlight());
+    }
+
+    @Test
+    void shouldMoveProvisionedSandboxesWithTheirAliasWithinTheReservation() {
+        operator.publish(f("a").reserved(5));
+        operator.publish(f("b").reserved(5));
+        operator.alias("live", new Route(1, 2, 250_000));
+        assertEquals(NONE, operator.change(PROVISION, "live", Route.to(0), 4));
+        assertEquals(PROVISIONED_TOO_HIGH, operator.change(PROVISION, "", Route.to(2), 2));
+        assertEquals(NONE, operator.change(PROVISION, "", Route.to(2), 1));
+        assertEquals(PROVISIONED_TOO_HIGH, operator.put(f("b").reserved(4)));
+        assertEquals(INVALID_ARGUMENT, operator.alias("live", Route.to(0)));
+        assertProvisioned(3, 2);
+        operator.alias("live", Route.to(2));
+        assertProvisioned(0, 5);
+    }
+
+    private void assertProvisioned(final int first, final int second) {
+        robots.pass(1_000);
+        assertEquals(first, operator.describe("f:1").provisionedAvailable());
+        assertEquals(second, operator.describe("f:2").provisionedAvailable());
+    }
+
+    @Test
+    void shouldRollAnAliasBackToWhereAShiftBegan() {
+        operator.publish(f("a"));
+        operator.publish(f("b"));
+        operator.alias("live", Route.to(1));
+        assertEquals(INVALID_ARGUMENT, operator.change(ROLL_BACK, "live", Route.to(0), 0));
+        operator.alias("live", new Route(1, 2, 100_000));
+        operator.alias("live", new Route(2, 1, 100_000));
+        operator.alias("live", Route.to(2));
+        robots.restart();
+        cell.out.clear();
+        assertEquals(NONE, operator.change(ROLL_BACK, "live", Route.to(0), 0));
+        final FunctionRoute route = operator.resolve("f:live");
+        assertEquals(
+                Route.to(1), new Route(route.version, route.secondVersion, route.secondWeight));
+        assertEquals(route.aliasOf, cell.out.only("routesChanged").longArg(0));
+    }
+
+    @Test
+    void shouldRollAFunctionBackOnceHoweverOftenTheMessageComes() {
+        operator.put(f("a").labels("gpu"));
+        operator.put(f("b").memoryMb(512).timeoutMs(9).reserved(4));
+        robots.restart();
+        final Guard rival = operator.guard();
+        final ChangeFunction back =
+                new ChangeFunction(ROLL_BACK, Route.to(0), 0, "acme", "f", "", operator.guard());
+        assertEquals(NONE, operator.say(back));
+        assertEquals(NONE, operator.say(back));
+        assertEquals(ALREADY_EXISTS, operator.say(new DeployFunction(f("c").settings(), rival)));
+        assertEquals(
+                f("a").labels("gpu").reserved(4).settings(), operator.describe("f").settings());
+    }
+
+    @Test
+    void shouldLeaveStoredNamesWithAColonToTheirFunctions() {
+        final Cell old = Cell.startedAtLevel(1);
+        final Publisher same = new Publisher(old);
+        final long numbered = old.function("f:1");
+        final long named = old.function("f:live");
+        old.function("f");
+        assertEquals(RejectReason.UNSUPPORTED_VERSION, same.change(PUBLISH, "", Route.to(0), 0));
+        old.machine.newTerm(old.nowNs, 2);
+        assertEquals(same.publish(f("")), same.resolve("f:2").functionId);
+        assertEquals(INVALID_ARGUMENT, same.alias("live", Route.to(2)));
+        same.alias("next", Route.to(2));
+        assertEquals(ALREADY_EXISTS, same.put(FunctionMaker.named("f:next")));
+        assertEquals(NONE, same.put(FunctionMaker.named("f:1").code("other")));
+        same.delete("f");
+        assertEquals(numbered, same.resolve("f:1").functionId);
+        assertEquals(named, same.resolve("f:live").functionId);
+    }
+
+    @Test
+    void shouldListAllUpToTheBoundsInPagesThatFitAMessage() {
+        for (int i = 0; i < Qualifier.MAX_VERSIONS; i++) {
+            operator.publish(f("c".repeat(250) + i));
+        }
+        for (int i = 0; i < Qualifier.MAX_ALIASES; i++) {
+            assertEquals(NONE, operator.alias("a".repeat(126) + i, Route.to(i)));
+        }
+        operator.put(f("more"));
+        assertEquals(TOO_MANY_FUNCTIONS, operator.change(PUBLISH, "", Route.to(0), 0));
+        assertEquals(TOO_MANY_FUNCTIONS, operator.alias("more", Route.to(1)));
+        final Set<Qualifier> listed = new HashSet<>();
+        long cursor = 0;
+        while (cursor != Operators.NO_MORE) {
+            final VersionPage page =
+                    Messages.message(VersionPage.class, operator.page(cursor).args());
+            assertTrue(page.encode(new ExpandableArrayBuffer()) <= Operators.PAGE_BYTES);
+            assertTrue(listed.addAll(page.items));
+            cursor = page.nextCursor;
+        }
+        assertEquals(1 + Qualifier.MAX_VERSIONS + Qualifier.MAX_ALIASES, listed.size());
+    }
+
+    @Test
+    void shouldTakeAProcessByItsDigestFromLevel2AndKeepItForAReleasedOperator() {
+        final String digest = "0f".repeat(32);
+        assertEquals(
+                INVALID_ARGUMENT,
+                new Publisher(Cell.startedAtLevel(1)).say(create(SandboxKind.PROCESS, digest, 1)));
+        assertEquals(
+                INVALID_ARGUMENT,
+                operator.say(create(SandboxKind.PROCESS, "../" + digest.substring(3), 1)));
+        assertEquals(NONE, operator.say(create(SandboxKind.PROCESS, digest, 1)));
+        assertEquals(NONE, operator.say(create(SandboxKind.HANDLER, digest, 2)));
+        assertEquals(
+                create(SandboxKind.PROCESS, digest, 2).settings(),
+                operator.describe("f").settings());
+        final OperatorPages.FunctionPage page = new OperatorPages.FunctionPage();
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        page.items.add(operator.describe("f"));
+        page.forReleasedPeer();
+        page.encode(buffer);
+        assertEquals(
+                SandboxKind.HANDLER,
+                new FunctionPageDecoder()
+                        .wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder())
+                        .functions()
+                        .next()
+                        .kind());
+    }
+
+    private static CreateFunction create(
+            final SandboxKind kind, final String code, final int memoryMb) {
+        return new CreateFunction(
+                Cell.ADMIN,
+                1,
+                new FunctionSettings("acme", "f", kind, code, Cell.MS, Cell.MS, 0, memoryMb, 1, 1));
+    }
+}

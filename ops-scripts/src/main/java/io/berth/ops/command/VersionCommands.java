@@ -1,0 +1,304 @@
+package io.berth.ops.command;
+
+import io.berth.client.FunctionVersions;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cell.Reports;
+import io.berth.ops.output.TextTable;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.CodeContent;
+import io.berth.wire.Qualifier;
+import io.berth.wire.Route;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code berth functions publish}, {@code versions}, {@code alias} and {@code rollback}. */
+final class VersionCommands {
+    private VersionCommands() {}
+
+    @Command(
+            name = "publish",
+            description = {
+                "Makes a version of what a function runs now. It never changes, and is called as NAME:NUMBER.",
+                "Where the newest version runs the same, no other is made."
+            })
+    static final class PublishCommand extends CellCommand implements ChangesCell {
+        @Mixin private FunctionOptions function;
+
+        @Option(
+                names = "--alias",
+                paramLabel = "ALIAS",
+                description = "Also sends all calls of this alias to the version.")
+        private String alias;
+
+        @Override
+        void check() {
+            if (alias != null) {
+                VersionText.checkAlias(alias);
+            }
+        }
+
+        @Override
+        Map<String, ?> ask(final AdminSession cell) {
+            final FunctionVersions before = read(cell, function);
+            final int version =
+                    cell.changeVersions("publish " + title(before), it -> it.publish(before));
+            out.println(
+                    title(before)
+                            + (version == before.nextVersion()
+                                    ? " is published as "
+                                    : " has not changed since ")
+                            + before.nameOf(version));
+            if (cell.describeFunction(before.tenant(), before.name()).settings().kind()
+                    == SandboxKind.HANDLER) {
+                out.println(
+                        "workers read its jar by its path: leave that file as it is, or deploy with --isolated");
+            }
+            if (alias != null) {
+                point(cell, read(cell, function), alias, Route.to(version));
+                out.println(VersionText.line(read(cell, function), alias));
+            }
+            final Map<String, Object> report = VersionText.report(read(cell, function));
+            report.put("published", version);
+            return report;
+        }
+    }
+
+    @Command(
+            name = "versions",
+            description = "Lists the published versions and the aliases of a function.")
+    static final class ListCommand extends CellCommand {
+        @Mixin private FunctionOptions function;
+
+        @Override
+        Map<String, ?> ask(final AdminSession cell) {
+            final FunctionVersions read = read(cell, function);
+            TextTable.of(Stream.concat(read.versions().stream(), read.aliases().stream()).toList())
+                    .column("NAME", one -> read.name() + ':' + one.name())
+                    .column("CALLS GO TO", one -> one.isAlias() ? VersionText.of(one.route()) : "-")
+                    .column("PROVISIONED", Qualifier::provisioned)
+                    .column("SINCE", one -> Objects.toString(VersionText.since(one), "-"))
+                    .print(out);
+            return VersionText.report(read);
+        }
+    }
+
+    @Command(
+            name = "alias",
+            description = {
+                "Makes, changes or shows an alias: calls of NAME:ALIAS go to its version, or by weights to two.",
+                "Running clients follow at once."
+            })
+    static final class AliasCommand extends CellCommand implements ChangesCell {
+        @Mixin private FunctionOptions function;
+
+        @Parameters(
+                index = "1",
+                paramLabel = "ALIAS",
+                description = "Letters, digits, '-' and '_'; no number.")
+        private String alias;
+
+        @Parameters(
+                index = "2..*",
+                paramLabel = "VERSION[=PERCENT]",
+                description =
+                        "A published version or 'latest'. Or two versions, one with its share: 1 2=10%%.")
+        private List<String> versions;
+
+        @Option(
+                names = "--provisioned",
+                paramLabel = "N",
+                description = "Sandboxes kept started. They move with the alias, by its weights.")
+        private Integer provisioned;
+
+        private Route route;
+
+        @Override
+        void check() {
+            VersionText.checkAlias(alias);
+            Checks.range("--provisioned", provisioned, 0, 1_000_000);
+            route = versions == null ? null : VersionText.route(versions);
+        }
+
+        @Override
+        Map<String, ?> ask(final AdminSession cell) {
+            if (provisioned != null
+                    && provisioned == 0
+                    && read(cell, function).find(alias) != null) {
+                provision(cell);
+            }
+            if (route != null) {
+                point(cell, read(cell, function), alias, route);
+            }
+            if (provisioned != null && provisioned > 0) {
+                provision(cell);
+            }
+            final FunctionVersions after = read(cell, function);
+            out.println(VersionText.line(after, find(after, alias).name()));
+            return VersionText.report(after);
+        }
+
+        private void provision(final AdminSession cell) {
+            final FunctionVersions read = read(cell, function);
+            final Qualifier found = find(read, alias);
+            checkProvisioned(found.route(), provisioned);
+            cell.changeVersions(
+                    "provision " + alias + ", which goes to " + VersionText.of(found.route()),
+                    it -> it.provision(read, found, provisioned));
+        }
+    }
+
+    @Command(
+            name = "rollback",
+            description = {
+                "Brings a function back to the code, memory and time limit that it had before it was last deployed. Its limits stay.",
+                "An alias goes back to the version that last had all its calls."
+            })
+    static final class RollbackCommand extends CellCommand implements ChangesCell {
+        @Mixin private FunctionOptions function;
+
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "ALIAS",
+                description = "This alias, not the function; NAME:ALIAS says the same.")
+        private String alias;
+
+        @Option(names = "--to", paramLabel = "VERSION", description = "To this published version.")
+        private Integer to;
+
+        @Override
+        void check() {
+            Checks.range("--to", to, 1, Integer.MAX_VALUE);
+            if (alias != null) {
+                VersionText.checkAlias(alias);
+            }
+        }
+
+        @Override
+        Map<String, ?> ask(final AdminSession cell) {
+            final FunctionVersions owner =
+                    alias == null ? cell.ownerOf(function.tenant(), function.name()) : null;
+            final FunctionVersions read = owner == null ? read(cell, function) : owner;
+            final Qualifier what =
+                    owner == null
+                            ? find(read, alias == null ? Qualifier.LATEST : alias)
+                            : owner.findQualified(function.name());
+            Checks.check(
+                    what.isAlias() || what.route().version() == 0,
+                    "a version never changes: to go back to it, say '"
+                            + read.name()
+                            + " --to "
+                            + what.name()
+                            + "'");
+            if (to == null && !what.hasFormer()) {
+                throw new CheckFailed(
+                        title(read)
+                                + (what.isAlias() ? ':' + what.name() : "")
+                                + " has nothing to go back to: name a version with --to");
+            }
+            if (!what.isAlias()) {
+                redeploy(cell, read, to == null ? what : find(read, to.toString()));
+            } else if (to == null) {
+                cell.changeVersions("roll back " + what.name(), it -> it.rollBack(read, what));
+            } else {
+                point(cell, read, what.name(), Route.to(to));
+            }
+            final FunctionVersions after = cell.versions(read.tenant(), read.name());
+            if (what.isAlias()) {
+                out.println(VersionText.line(after, what.name()));
+            }
+            return VersionText.report(after);
+        }
+
+        private void redeploy(
+                final AdminSession cell, final FunctionVersions read, final Qualifier target) {
+            checkJar(
+                    to == null
+                            ? read.formerCode()
+                            : cell.describeFunction(read.tenant(), read.nameOf(to))
+                                    .settings()
+                                    .code());
+            final Map<String, Object> before =
+                    Reports.of(cell.describeFunction(read.tenant(), read.name()));
+            cell.changeVersions("roll back " + title(read), it -> it.rollBack(read, target));
+            out.println(
+                    title(read)
+                            + " runs what "
+                            + (to == null ? "it ran before" : read.nameOf(to) + " runs"));
+            SettingChanges.between(
+                            before,
+                            Reports.of(cell.describeFunction(read.tenant(), read.name())),
+                            SettingChanges.FUNCTION)
+                    .forEach(out::println);
+        }
+
+        /** Workers refuse a jar that was overwritten: the function would not start any more. */
+        private static void checkJar(final String code) {
+            final String content = CodeContent.in(code);
+            final String jar = code.substring(0, Math.max(0, code.lastIndexOf('#')));
+            try {
+                if (!content.isEmpty() && !content.equals(CodeContent.of(Path.of(jar)))) {
+                    throw new CheckFailed(
+                            "cannot roll back: "
+                                    + jar
+                                    + " was overwritten since; put the former jar there first");
+                }
+            } catch (final IOException
+                    | InvalidPathException ignored) { // It may be on the workers alone.
+            }
+        }
+    }
+
+    private static void point(
+            final AdminSession cell,
+            final FunctionVersions read,
+            final String alias,
+            final Route route) {
+        find(read, Qualifier.nameOf(route.version()));
+        find(read, Qualifier.nameOf(route.secondVersion()));
+        if (read.find(alias) != null) {
+            checkProvisioned(route, read.find(alias).provisioned());
+        } else if (cell.findFunction(read.tenant(), read.name() + ':' + alias) != null) {
+            throw new CheckFailed(
+                    title(read) + ':' + alias + " is a function: give the alias another name");
+        }
+        cell.changeVersions("set alias " + alias, it -> it.setAlias(read, alias, route));
+    }
+
+    private static void checkProvisioned(final Route route, final int sandboxes) {
+        Checks.check(
+                route.version() != 0 || sandboxes == 0,
+                "an alias with provisioned sandboxes goes to published versions: name one, or give --provisioned 0");
+    }
+
+    private static FunctionVersions read(final AdminSession cell, final FunctionOptions function) {
+        return cell.versions(function.tenant(), function.name());
+    }
+
+    private static Qualifier find(final FunctionVersions read, final String qualifier) {
+        final Qualifier found = read.find(qualifier);
+        if (found == null) {
+            throw new CheckFailed(
+                    "%s has no %s %s: see 'berth functions versions'"
+                            .formatted(
+                                    title(read),
+                                    Qualifier.isAlias(qualifier) ? "alias" : "published version",
+                                    qualifier));
+        }
+        return found;
+    }
+
+    private static String title(final FunctionVersions read) {
+        return read.tenant() + '/' + read.name();
+    }
+}
