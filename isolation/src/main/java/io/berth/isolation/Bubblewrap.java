@@ -1,0 +1,85 @@
+package io.berth.isolation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Namespaces by bubblewrap 0.8 or newer. */
+final class Bubblewrap implements Confinement {
+    /** In the user namespace of a guest of an ordinary user; as in Lambda. */
+    private static final long USER = 1_051;
+
+    private final String bwrap = Programs.require("bwrap", "bubblewrap");
+    private final GuestFiles files;
+    private final Path filter;
+
+    Bubblewrap(final GuestFiles files, final Path workspace) throws IOException {
+        this.files = files;
+        filter = Files.write(workspace.resolve("seccomp"), SystemCalls.filter());
+    }
+
+    @Override
+    public boolean hasNamespaces() {
+        return true;
+    }
+
+    @Override
+    public String startScript(final GuestSpec spec, final long serial, final Path directory)
+            throws IOException {
+        final long user = GuestUser.WORKER_IS_ROOT ? GuestUser.onHost(serial) : USER;
+        // Root mounts first and steps down then: the guest's user may not reach the sources.
+        final String becomeUser =
+                GuestUser.WORKER_IS_ROOT
+                        ? "--cap-add CAP_SETUID --cap-add CAP_SETGID setpriv --reuid %1$s --regid %1$s --clear-groups --inh-caps=-all"
+                        : "--unshare-user --uid %1$s --gid %1$s";
+        return String.join(
+                " ",
+                "exec",
+                Programs.quote(bwrap),
+                "--unshare-pid --as-pid-1 --unshare-ipc --unshare-cgroup-try --new-session",
+                "--unshare-uts --hostname",
+                GuestFiles.HOST_NAME,
+                "--info-fd 3 --seccomp 4 --cap-drop ALL --chdir / --proc /proc --dev /dev",
+                Programs.line(mounts(files.of(spec, user, directory))),
+                becomeUser.formatted(user),
+                "/bin/sh -s",
+                "3>" + Programs.quote(PidFile.in(directory).file()),
+                "4<" + Programs.quote(filter));
+    }
+
+    private static List<String> mounts(final List<GuestFiles.Entry> entries) {
+        final List<String> options = new ArrayList<>();
+        final List<String> sealed = new ArrayList<>(List.of("/", "/dev"));
+        final Set<Path> made = new HashSet<>(Set.of(Path.of("/")));
+        for (final GuestFiles.Entry entry : entries) {
+            final String target = entry.target().toString();
+            // Those that a mount makes by itself are closed to other users.
+            if (made.add(entry.target().getParent())) {
+                options.addAll(List.of("--dir", entry.target().getParent().toString()));
+            }
+            options.addAll(
+                    switch (entry.type()) {
+                        case READ_ONLY -> List.of("--ro-bind", entry.source().toString(), target);
+                        case LINK -> List.of("--symlink", entry.source().toString(), target);
+                        case SCRATCH ->
+                                List.of(
+                                        "--perms",
+                                        "1777",
+                                        "--size",
+                                        Long.toString(entry.bytes()),
+                                        "--tmpfs",
+                                        target);
+                        case COVER -> List.of("--tmpfs", target);
+                    });
+            if (entry.type() == GuestFiles.Type.COVER) {
+                sealed.add(target);
+            }
+        }
+        sealed.forEach(target -> options.addAll(List.of("--remount-ro", target)));
+        return options;
+    }
+}

@@ -1,0 +1,68 @@
+package io.berth.isolation;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * What the first shell in a sandbox reads from its input. So a function's environment is in no
+ * command line and no file, and acts on no program outside. The shell stays, to reap orphans.
+ */
+final class EntryScript {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
+    /** The limit of processes is -u in bash and -p in dash. */
+    private static final String TASKS =
+            "ulimit -u %1$s || ulimit -p %1$s".formatted(Limits.MAX_TASKS);
+
+    private static final String SCRIPT =
+            """
+            exec 2>/dev/null
+            ulimit -c 0
+            ulimit -n 1024
+            %s
+            (
+            echo 1000 >/proc/self/oom_score_adj
+            exec </dev/null 2>&1
+            cd %s || exit 126
+            unset OLDPWD
+            export %s
+            exec %s
+            ); exit
+            """;
+
+    private EntryScript() {}
+
+    /**
+     * @param limitTasks by the limit of its user, which must then be the guest's alone.
+     */
+    static String of(
+            final List<String> command,
+            final Map<String, String> environment,
+            final String directory,
+            final boolean limitTasks)
+            throws IOException {
+        final List<String> variables = new ArrayList<>();
+        for (final Map.Entry<String, String> variable : environment.entrySet()) {
+            if (!NAME.matcher(variable.getKey()).matches()) {
+                throw new IOException(
+                        "the environment variable '"
+                                + variable.getKey()
+                                + "' needs a name of letters, digits and _ that begins with no digit");
+            }
+            variables.add(variable.getKey() + "=" + variable.getValue());
+        }
+        final String script =
+                SCRIPT.formatted(
+                        limitTasks ? TASKS : "",
+                        Programs.quote(directory),
+                        Programs.line(variables),
+                        Programs.line(command));
+        if (script.indexOf(0) >= 0) {
+            throw new IOException("command and environment can't hold the character NUL");
+        }
+        return script;
+    }
+}

@@ -1,0 +1,151 @@
+package io.berth.isolation;
+
+import io.berth.config.AddressText;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The router's rules, for nftables. docs/isolation.md has them as a table. */
+final class Firewall {
+    /** A node's ports follow its ingress. */
+    private static final int FURTHER_NODE_PORTS = 4;
+
+    /**
+     * A worker does not know the other workers and the clients. So the usual ports are closed on
+     * every address, and so is the frame that every Aeron stream begins with: length 40, version 0,
+     * type SETUP.
+     */
+    private static final String RULES =
+            """
+            table inet berth {
+              chain refuse {
+                meta l4proto tcp reject with tcp reset
+                reject
+              }
+              chain untracked_in {
+                type filter hook prerouting priority raw
+                ip daddr %1$s notrack
+              }
+              chain untracked_out {
+                type filter hook output priority raw
+                ip saddr %1$s tcp sport %2$s notrack
+              }
+              chain forward {
+                type filter hook forward priority filter; policy drop
+                iifname "%3$s" ct state established,related accept
+                iifname "%3$s" drop
+                oifname != "%3$s" goto refuse
+                ct state invalid drop
+            %4$s
+                meta l4proto { tcp, udp } th dport 53 accept
+                ip daddr { 0.0.0.0/8, 127.0.0.0/8, 169.254.0.0/16, 224.0.0.0/3 } goto refuse
+                ip6 daddr { ::/80, fd00::/64, fd00:ec2::/32, fe80::/10, ff00::/8 } goto refuse
+                meta l4proto { tcp, udp } th dport { 20110-20114, 20210-20211 } goto refuse
+                meta l4proto udp @th,64,40 0x2800000000 @th,112,16 0x0500 goto refuse
+            %5$s
+                accept
+              }
+              chain leave {
+                type nat hook postrouting priority srcnat
+                oifname "%3$s" masquerade
+              }
+            }
+            """;
+
+    private Firewall() {}
+
+    /**
+     * @param ofHost all addresses of the worker's host.
+     */
+    static String rules(final IsolationSettings settings, final List<InetAddress> ofHost) {
+        final List<String> open = new ArrayList<>();
+        settings.allowed().forEach(destination -> open.add(to(destination, "{ tcp, udp }")));
+        final URI url = settings.frontEnd();
+        if (url != null) {
+            final int usual = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
+            final int port = url.getPort() < 0 ? usual : url.getPort();
+            resolve(url.getHost())
+                    .forEach(address -> open.add(to(Destination.of(address, port, port), "tcp")));
+        }
+        return RULES.formatted(
+                Family.IPV4.router,
+                Router.RUNTIME_API_PORT,
+                Uplink.DEVICE,
+                lines(open, "accept"),
+                lines(closed(settings, ofHost), "goto refuse"));
+    }
+
+    private static List<String> closed(
+            final IsolationSettings settings, final List<InetAddress> ofHost) {
+        final List<String> closed = new ArrayList<>();
+        settings.denied().forEach(destination -> closed.add(to(destination, "{ tcp, udp }")));
+        closed.add("meta l4proto { tcp, udp } th dport " + settings.workerPort());
+        for (final InetAddress address : ofHost) {
+            closed.addAll(ofMember(address, settings.metricsPort(), settings.metricsPort()));
+        }
+        for (final InetSocketAddress node : settings.nodes()) {
+            final List<InetAddress> addresses = resolve(node.getHostString());
+            if (!AddressText.isLiteral(node.getHostString())) {
+                // The name may stand for another address tomorrow.
+                closed.add("meta l4proto { tcp, udp } th dport " + node.getPort());
+            }
+            addresses.forEach(
+                    address ->
+                            closed.addAll(
+                                    ofMember(
+                                            address,
+                                            node.getPort(),
+                                            node.getPort() + FURTHER_NODE_PORTS)));
+        }
+        return closed;
+    }
+
+    /** All of UDP, since Aeron also listens on ports that the kernel chooses. */
+    private static List<String> ofMember(
+            final InetAddress address, final int firstTcp, final int lastTcp) {
+        return List.of(
+                to(Destination.of(address, 0, Integer.MAX_VALUE), "udp"),
+                to(Destination.of(address, firstTcp, lastTcp), "tcp"));
+    }
+
+    private static String to(final Destination destination, final String protocols) {
+        final InetAddress address = destination.address();
+        final Family family = Family.of(address);
+        final String network =
+                Family.isHostOnly(address) && destination.prefix() >= Byte.SIZE
+                        ? family.host
+                        : NetUtil.toAddressString(address) + "/" + destination.prefix();
+        final String ports =
+                destination.firstPort()
+                        + (destination.lastPort() > destination.firstPort()
+                                ? "-" + destination.lastPort()
+                                : "");
+        return family.protocol
+                + " daddr "
+                + network
+                + " meta l4proto "
+                + protocols
+                + " th dport "
+                + ports;
+    }
+
+    private static String lines(final List<String> matches, final String verdict) {
+        return matches.stream()
+                .distinct()
+                .map(match -> match + " " + verdict)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static List<InetAddress> resolve(final String host) {
+        try {
+            return List.of(InetAddress.getAllByName(host));
+        } catch (final UnknownHostException unknown) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.berth.isolation;
+
+import java.io.InputStream;
+import java.util.concurrent.CompletableFuture;
+
+/** A program in a sandbox, with every process that it starts. Thread safe; no method waits. */
+public interface Guest {
+    /**
+     * Standard output and error. {@code available()} counts all that was written so far, also after
+     * the end. A guest whose output is not read is held back. It need not be closed.
+     */
+    InputStream output();
+
+    /** Completes, never exceptionally, when its processes, connections and files are gone. */
+    CompletableFuture<GuestEnd> end();
+
+    /** Ends all its processes at once, also frozen ones. They can't refuse. */
+    void kill();
+
+    /** Takes the processor from it until {@link #thaw}. Does nothing on a host that can't. */
+    void freeze();
+
+    /** Lets it run again. Costs nothing if it is not frozen. */
+    void thaw();
+
+    /** The most memory that it was seen to use, or 0 if the host does not tell. */
+    long peakMemoryBytes();
+}

@@ -1,0 +1,172 @@
+package io.berth.isolation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The file system of a guest: the host's programs and libraries, its code, and little else. */
+final class GuestFiles {
+    static final String CODE = "/var/task";
+    static final String HOST_NAME = "sandbox";
+
+    private static final long MAX_TMP_BYTES = 512L << 20;
+    private static final List<String> SYSTEM =
+            List.of("/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64");
+    private static final List<String> CERTIFICATES =
+            List.of(
+                    "/etc/ssl/certs",
+                    "/etc/ssl/cert.pem",
+                    "/etc/ssl/openssl.cnf",
+                    "/etc/pki/ca-trust",
+                    "/etc/pki/java",
+                    "/etc/pki/tls/certs",
+                    "/etc/pki/tls/cert.pem",
+                    "/etc/ca-certificates/extracted");
+
+    /** The rest of /etc may hold secrets. */
+    private static final Pattern OF_ETC =
+            Pattern.compile(
+                    "alternatives|crypto-policies|fonts|java.*|ld\\.so\\.cache|mime\\.types|os-release|protocols|services");
+
+    private final List<Entry> system = new ArrayList<>();
+    private final List<Path> secrets;
+
+    /** What is put at a path. */
+    enum Type {
+        READ_ONLY,
+        LINK,
+        /** Writable, in memory. */
+        SCRATCH,
+        /** An empty directory over one of the host. */
+        COVER
+    }
+
+    /**
+     * @param source of what is read-only or a link.
+     * @param bytes of scratch space.
+     */
+    record Entry(Type type, Path target, Path source, long bytes) {
+        static Entry readOnly(final Path target, final Path source) {
+            return new Entry(Type.READ_ONLY, target, source, 0);
+        }
+    }
+
+    GuestFiles(final List<Path> secrets) throws IOException {
+        this.secrets = secrets;
+        for (final String name : SYSTEM) {
+            final Path path = Path.of(name);
+            if (Files.isSymbolicLink(path)) {
+                system.add(new Entry(Type.LINK, path, Files.readSymbolicLink(path), 0));
+            } else if (Files.exists(path)) {
+                system.add(Entry.readOnly(path, path));
+            }
+        }
+        Stream.concat(
+                        CERTIFICATES.stream().map(Path::of),
+                        KernelFiles.list(Path.of("/etc")).stream()
+                                .filter(
+                                        path ->
+                                                OF_ETC.matcher(path.getFileName().toString())
+                                                        .matches()))
+                .forEach(path -> system.add(Entry.readOnly(path, path)));
+    }
+
+    /**
+     * All but /proc and /dev, each after those above it.
+     *
+     * @param directory for the files that are written for this guest.
+     */
+    List<Entry> of(final GuestSpec spec, final long user, final Path directory) throws IOException {
+        final List<Entry> entries = new ArrayList<>();
+        // These count as memory. A full one is to be a full disk, not the end of the guest.
+        entries.add(
+                new Entry(
+                        Type.SCRATCH,
+                        Path.of("/tmp"),
+                        null,
+                        Math.min(MAX_TMP_BYTES, spec.memoryBytes() / 2)));
+        entries.add(new Entry(Type.SCRATCH, Path.of("/dev/shm"), null, spec.memoryBytes() / 8));
+        for (final Entry entry : system) {
+            if (entry.type == Type.LINK) {
+                entries.add(entry);
+            } else {
+                show(entry.target, entries);
+            }
+        }
+        for (final Path path : new TreeSet<>(spec.readOnly())) {
+            show(path, entries);
+        }
+        entries.add(Entry.readOnly(Path.of(CODE), spec.code()));
+        for (final Map.Entry<String, String> file : etc(user).entrySet()) {
+            final Path source =
+                    Files.writeString(directory.resolve(file.getKey()), file.getValue());
+            Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rw-r--r--"));
+            entries.add(Entry.readOnly(Path.of("/etc", file.getKey()), source));
+        }
+        entries.sort(Comparator.comparing(Entry::target));
+        return entries;
+    }
+
+    private void show(final Path path, final List<Entry> entries) throws IOException {
+        if (!Files.exists(path) || isShown(path, entries)) {
+            return;
+        }
+        final Path source = path.toRealPath();
+        entries.add(Entry.readOnly(path, source));
+        for (final Path secret : secrets) {
+            final Path real = Files.exists(secret) ? secret.toRealPath() : source;
+            if (real.startsWith(source) && !real.equals(source)) {
+                // Beside a key lie other keys.
+                final Path hidden =
+                        Files.isDirectory(real) || real.getParent().equals(source)
+                                ? real
+                                : real.getParent();
+                final Path target = path.resolve(source.relativize(hidden));
+                if (isShown(target, entries)) {
+                    entries.removeIf(entry -> entry.target.startsWith(target));
+                    entries.add(
+                            Files.isDirectory(hidden)
+                                    ? new Entry(Type.COVER, target, null, 0)
+                                    : Entry.readOnly(target, Path.of("/dev/null")));
+                }
+            }
+        }
+    }
+
+    private static boolean isShown(final Path path, final List<Entry> entries) {
+        return entries.stream()
+                .filter(entry -> path.startsWith(entry.target))
+                .max(Comparator.comparing(Entry::target))
+                .filter(nearest -> nearest.source != null)
+                .isPresent();
+    }
+
+    private static Map<String, String> etc(final long user) {
+        return Map.of(
+                "passwd", "sandbox:x:" + user + ":" + user + "::/tmp:/bin/sh\n",
+                "group", "sandbox:x:" + user + ":\n",
+                "nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n",
+                "hosts",
+                        "127.0.0.1 localhost "
+                                + HOST_NAME
+                                + "\n"
+                                + Family.IPV4.host
+                                + " host.berth.internal\n"
+                                + KernelFiles.read(Path.of("/etc/hosts"))
+                                + "\n",
+                "resolv.conf",
+                        KernelFiles.read(Path.of("/etc/resolv.conf"))
+                                        .replaceAll(
+                                                "(?m)^nameserver\\s+(127\\.\\S+|::1\\b)",
+                                                "nameserver " + Family.NAME_SERVER)
+                                + "\n");
+    }
+}

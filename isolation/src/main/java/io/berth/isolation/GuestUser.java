@@ -1,0 +1,30 @@
+package io.berth.isolation;
+
+import java.nio.file.Path;
+
+/** Who a guest is. */
+final class GuestUser {
+    static final boolean WORKER_IS_ROOT = KernelFiles.isRoot(Path.of("/proc/self"));
+
+    /** Above what distributions give to users and containers. */
+    private static final long FIRST = 0x7000_0000L;
+
+    private static final int WORKERS = 16_384;
+    private static final long NOBODY = 65_534;
+    private static final boolean HAS_ALL_IDS =
+            KernelFiles.words(Path.of("/proc/self/uid_map")).contains("4294967295");
+
+    private GuestUser() {}
+
+    /**
+     * User and group on the host, for a guest of root: its own, since the kernel has quotas by
+     * user.
+     */
+    static long onHost(final long serial) {
+        return HAS_ALL_IDS
+                ? FIRST
+                        + ProcessHandle.current().pid() % WORKERS * Network.MAX_GUESTS
+                        + serial % Network.MAX_GUESTS
+                : NOBODY;
+    }
+}

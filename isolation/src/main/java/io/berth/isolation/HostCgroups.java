@@ -1,0 +1,149 @@
+package io.berth.isolation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds the cgroup below which this process may make its own. Changes nothing.
+ *
+ * @param proc where the proc file system is.
+ */
+record HostCgroups(Path proc) {
+    static final HostCgroups REAL = new HostCgroups(Path.of("/proc"));
+    private static final List<String> NEEDED = List.of("memory", "pids");
+    private static final String UNIFIED = "";
+
+    /**
+     * @param root the cgroup that shows at the mount point.
+     */
+    record Hierarchy(Path root, Path mountPoint, List<String> controllers) {}
+
+    /**
+     * @throws IOException with why there is none.
+     */
+    Cgroup find() throws IOException {
+        return directoryOf("memory").isPresent() ? version1() : version2();
+    }
+
+    /** For all guests together: half of what the host, or the worker's unit, may have. */
+    long maxTasks(final Cgroup own) {
+        return Stream.concat(
+                                Stream.of(
+                                        proc.resolve("sys/kernel/pid_max"),
+                                        proc.resolve("sys/kernel/threads-max")),
+                                own.directories().stream()
+                                        .map(directory -> directory.resolve("pids.max")))
+                        .map(KernelFiles::read)
+                        .filter(text -> text.matches("\\d+"))
+                        .mapToLong(Long::parseLong)
+                        .min()
+                        .orElse(32_768)
+                / 2;
+    }
+
+    List<Hierarchy> hierarchies() {
+        final List<Hierarchy> found = new ArrayList<>();
+        for (final String line :
+                KernelFiles.read(proc.resolve("self/mountinfo")).lines().toList()) {
+            final List<String> fields = List.of(line.split(" "));
+            final String type = fields.get(fields.indexOf("-") + 1);
+            if (type.startsWith("cgroup")) {
+                found.add(
+                        new Hierarchy(
+                                Path.of(fields.get(3).translateEscapes()),
+                                Path.of(fields.get(4).translateEscapes()),
+                                type.equals("cgroup2")
+                                        ? List.of(UNIFIED)
+                                        : List.of(fields.get(fields.size() - 1).split(","))));
+            }
+        }
+        return found;
+    }
+
+    private Optional<Path> directoryOf(final String controller) {
+        for (final String line : KernelFiles.read(proc.resolve("self/cgroup")).lines().toList()) {
+            final String[] fields = line.split(":", 3);
+            if (List.of(fields[1].split(",")).contains(controller)) {
+                final Path own = Path.of(fields[2]);
+                return hierarchies().stream()
+                        .filter(
+                                mount ->
+                                        mount.controllers.contains(controller)
+                                                && own.startsWith(mount.root))
+                        .map(mount -> mount.mountPoint.resolve(mount.root.relativize(own)))
+                        .findFirst();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Cgroup version1() throws IOException {
+        final Map<String, Path> writable = new TreeMap<>();
+        for (final String controller : CgroupV1.CONTROLLERS) {
+            directoryOf(controller)
+                    .filter(Files::isWritable)
+                    .ifPresent(directory -> writable.put(controller, directory));
+        }
+        if (!writable.keySet().containsAll(NEEDED)) {
+            throw new IOException("this user can't write its cgroups (v1) for memory and pids");
+        }
+        return new CgroupV1(writable);
+    }
+
+    private Cgroup version2() throws IOException {
+        final Path own =
+                directoryOf(UNIFIED).orElseThrow(() -> new IOException("the host has no cgroups"));
+        final boolean vacated = own.endsWith(CgroupV2.LEAF);
+        final Path directory = vacated ? own.getParent() : own;
+        if (!Files.isWritable(directory.resolve("cgroup.subtree_control"))
+                || !(vacated || isDelegated(directory))) {
+            throw new IOException("the cgroup " + directory + " is not delegated");
+        }
+        final List<String> controllers = KernelFiles.words(directory.resolve("cgroup.controllers"));
+        if (!controllers.containsAll(NEEDED)) {
+            throw new IOException(
+                    "the cgroup " + directory + " lacks the controller memory or pids");
+        }
+        return new CgroupV2(directory, controllers.contains("cpu"));
+    }
+
+    /**
+     * To be writable is not enough: root can write every cgroup, and a user that of a terminal. A
+     * container owns the top of what it sees. systemd marks what it delegates since version 251;
+     * before that it only gave the cgroup to the unit's user.
+     */
+    private boolean isDelegated(final Path directory) {
+        return hierarchies().stream().anyMatch(mount -> mount.mountPoint.equals(directory))
+                || isMarked(directory)
+                || !KernelFiles.isRoot(proc.resolve("self")) && holdsOnlyUs(directory);
+    }
+
+    private static boolean isMarked(final Path directory) {
+        try {
+            return Arrays.equals(
+                    (byte[]) Files.getAttribute(directory, "user:delegate"), new byte[] {'1'});
+        } catch (final IOException
+                | IllegalArgumentException
+                | UnsupportedOperationException unmarked) {
+            return false;
+        }
+    }
+
+    private static boolean holdsOnlyUs(final Path directory) {
+        final ProcessHandle self = ProcessHandle.current();
+        final List<String> held = KernelFiles.words(directory.resolve(Cgroup.PROCESSES));
+        final List<ProcessHandle> ours =
+                Stream.concat(Stream.of(self), self.descendants()).toList();
+        return held.stream()
+                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                .allMatch(ours::contains);
+    }
+}

@@ -1,0 +1,227 @@
+package io.berth.isolation;
+
+import io.netty.channel.Channel;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * A guest on the worker's own kernel. It begins as a shell that has entered its network and limits
+ * and waits. That part does not depend on the function, so it can be done ahead.
+ */
+final class HostGuest implements Guest {
+    /** They take the worker's descriptors. Four for each of the most calls in a sandbox. */
+    static final int MAX_CONNECTIONS = 256;
+
+    private static final long KILL_INTERVAL_MS = 10;
+    private static final int KILLS_FROM_INSIDE = 1_000;
+
+    private final HostLauncher.Parts parts;
+    private final long serial;
+    private final Path directory;
+    private final Executor threads;
+    private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<GuestEnd> end = new CompletableFuture<>();
+    private final AtomicLong peak = new AtomicLong();
+    private Limits limits;
+    private Network.Port port;
+    private Process process;
+    private volatile Consumer<Channel> connections = Channel::close;
+    private boolean frozen;
+    private boolean ending;
+
+    HostGuest(final HostLauncher.Parts parts, final long serial, final Executor threads)
+            throws IOException {
+        this.parts = parts;
+        this.serial = serial;
+        this.threads = threads;
+        directory = Files.createDirectory(parts.workspace().resolve(Long.toString(serial)));
+        try {
+            limits = parts.limits().create(Long.toString(serial));
+            port = parts.network().attach(serial, this::accept);
+            process =
+                    Programs.startUntilReady(
+                            port.wrapper(),
+                            port.script()
+                                    + limits.joinScript()
+                                    + "printf '\\0'; read -r _; . "
+                                    + Programs.quote(directory.resolve("start")));
+            // Lets a guest of another user open /dev/stdout.
+            new File("/proc/" + process.pid() + "/fd/1").setWritable(true, false);
+        } catch (final IOException | RuntimeException failed) {
+            discard();
+            throw failed;
+        }
+    }
+
+    /** Whether it can still be started. */
+    boolean isWaiting() {
+        return process.isAlive() && port.isUp().getAsBoolean();
+    }
+
+    void start(final GuestSpec spec, final Consumer<Channel> accepted) throws IOException {
+        final String entry;
+        try {
+            entry =
+                    EntryScript.of(
+                            spec.command(),
+                            environment(spec),
+                            parts.codePath(spec.code()),
+                            parts.confinement().hasNamespaces() && !limits.countsTasks());
+            Files.writeString(
+                    directory.resolve("start"),
+                    parts.confinement().startScript(spec, serial, directory));
+            limits.limitMemory(spec.memoryBytes());
+        } catch (final IOException | RuntimeException failed) {
+            discard();
+            throw failed;
+        }
+        connections = accepted;
+        Programs.send(process, "\n" + entry);
+        threads.execute(this::supervise);
+    }
+
+    private Map<String, String> environment(final GuestSpec spec) throws IOException {
+        final String tmp =
+                parts.confinement().hasNamespaces()
+                        ? "/tmp"
+                        : Files.createDirectory(directory.resolve("tmp")).toString();
+        final Map<String, String> environment =
+                new TreeMap<>(Map.of("TMPDIR", tmp, "HOME", tmp, "PATH", Programs.SYSTEM_PATH));
+        if (parts.frontEnd() != null) {
+            environment.put("AWS_ENDPOINT_URL", parts.network().translate(parts.frontEnd()));
+        }
+        environment.putAll(spec.environment());
+        environment.put("AWS_LAMBDA_RUNTIME_API", port.runtimeApi());
+        return environment;
+    }
+
+    private void accept(final Channel channel) {
+        channels.add(channel);
+        channel.closeFuture().addListener(closed -> channels.remove(channel));
+        if (channels.size() > MAX_CONNECTIONS) {
+            channel.close();
+        } else {
+            connections.accept(channel);
+        }
+    }
+
+    private void supervise() {
+        limits.watch(process);
+        final boolean killed = !beginEnding();
+        killUntilGone();
+        // It outlives a launching program that was killed from outside.
+        PidFile.in(directory).process().ifPresent(ProcessHandle::destroyForcibly);
+        peakMemoryBytes();
+        final int status = process.exitValue();
+        if (status != 0 && limits.ranOutOfMemory()) {
+            release(new GuestEnd(GuestEnd.Cause.OUT_OF_MEMORY, GuestEnd.SIGKILL));
+        } else if (killed
+                && GuestEnd.ofStatus(status)
+                        .equals(new GuestEnd(GuestEnd.Cause.SIGNALLED, GuestEnd.SIGKILL))) {
+            release(new GuestEnd(GuestEnd.Cause.KILLED, GuestEnd.SIGKILL));
+        } else {
+            release(GuestEnd.ofStatus(status));
+        }
+    }
+
+    /** The first process inside may not be there yet. The one outside ends after all of them. */
+    private void killUntilGone() {
+        for (int kills = 0; process.isAlive(); kills++) {
+            PidFile.in(directory).unchecked().ifPresent(ProcessHandle::destroyForcibly);
+            if (kills >= KILLS_FROM_INSIDE) {
+                process.toHandle().destroyForcibly();
+            }
+            Programs.awaitExit(process, KILL_INTERVAL_MS);
+        }
+    }
+
+    /** Ends one that was not started. */
+    void discard() {
+        if (process != null) {
+            process.destroyForcibly().onExit().join();
+        }
+        release(new GuestEnd(GuestEnd.Cause.KILLED, GuestEnd.SIGKILL));
+    }
+
+    private void release(final GuestEnd why) {
+        connections = Channel::close;
+        try {
+            if (port != null) {
+                port.detach().run();
+            }
+            channels.forEach(channel -> channel.close().awaitUninterruptibly());
+            if (limits != null) {
+                limits.remove();
+            }
+            Workspace.remove(directory);
+        } catch (final IOException left) {
+            PidFile.in(directory).file().toFile().delete();
+            parts.warnings()
+                    .accept("parts of a sandbox stay until the worker ends: " + left.getMessage());
+        } finally {
+            end.complete(why);
+        }
+    }
+
+    /** Whether this is the first to ask. From now on it is never frozen. */
+    private synchronized boolean beginEnding() {
+        setFrozen(false);
+        final boolean first = !ending;
+        ending = true;
+        return first;
+    }
+
+    private synchronized void setFrozen(final boolean wanted) {
+        if (frozen != wanted && !ending) {
+            try {
+                limits.setFrozen(wanted);
+                frozen = wanted;
+            } catch (final IOException refused) {
+                parts.warnings().accept(refused.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public InputStream output() {
+        return process.getInputStream();
+    }
+
+    @Override
+    public CompletableFuture<GuestEnd> end() {
+        return end;
+    }
+
+    @Override
+    public synchronized void kill() {
+        if (beginEnding()) {
+            threads.execute(this::killUntilGone);
+        }
+    }
+
+    @Override
+    public void freeze() {
+        setFrozen(true);
+    }
+
+    @Override
+    public void thaw() {
+        setFrozen(false);
+    }
+
+    @Override
+    public long peakMemoryBytes() {
+        return peak.accumulateAndGet(limits.peakMemoryBytes(), Math::max);
+    }
+}

@@ -1,0 +1,117 @@
+package io.berth.isolation;
+
+import io.netty.channel.Channel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+
+/** The guests of one confinement, and a spare one that the next start takes. Thread safe. */
+final class HostGuests implements AutoCloseable {
+    private final HostLauncher.Parts parts;
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("berth-guest", true));
+    private final Set<HostGuest> started = ConcurrentHashMap.newKeySet();
+    private final Set<Long> places = ConcurrentHashMap.newKeySet();
+
+    /** Starts share it, so that closing waits for them. */
+    private final ReadWriteLock gate = new ReentrantReadWriteLock();
+
+    private CompletableFuture<Optional<HostGuest>> spare;
+    private long lastSerial;
+    private boolean closed;
+
+    HostGuests(final HostLauncher.Parts parts) {
+        this.parts = parts;
+    }
+
+    Guest launch(final GuestSpec spec, final Consumer<Channel> connections) throws IOException {
+        gate.readLock().lock();
+        try {
+            if (closed) {
+                throw new IOException("the worker is ending");
+            }
+            HostGuest ready = takeSpare().join().orElse(null);
+            if (ready != null && !ready.isWaiting()) {
+                ready.discard();
+                ready = null;
+            }
+            final HostGuest guest = ready == null ? prepare() : ready;
+            guest.start(spec, connections);
+            started.add(guest);
+            guest.end().thenRun(() -> started.remove(guest));
+            orderSpare();
+            return guest;
+        } finally {
+            gate.readLock().unlock();
+        }
+    }
+
+    private synchronized CompletableFuture<Optional<HostGuest>> takeSpare() {
+        final CompletableFuture<Optional<HostGuest>> taken = spare;
+        spare = null;
+        return taken == null ? CompletableFuture.completedFuture(Optional.empty()) : taken;
+    }
+
+    private synchronized void orderSpare() {
+        if (spare == null) {
+            spare =
+                    CompletableFuture.supplyAsync(
+                            () -> {
+                                try {
+                                    return Optional.of(prepare());
+                                } catch (final IOException failed) {
+                                    // The next start tries by itself, and has somebody to tell.
+                                    return Optional.empty();
+                                }
+                            },
+                            threads);
+        }
+    }
+
+    private HostGuest prepare() throws IOException {
+        final long serial = nextSerial();
+        final Runnable free = () -> places.remove(serial % Network.MAX_GUESTS);
+        try {
+            final HostGuest guest = new HostGuest(parts, serial, threads);
+            guest.end().thenRun(free);
+            return guest;
+        } catch (final IOException | RuntimeException failed) {
+            free.run();
+            throw failed;
+        }
+    }
+
+    /** Places go round, so that an address and a user rest long before another guest gets them. */
+    private synchronized long nextSerial() throws IOException {
+        while (places.size() < Network.MAX_GUESTS) {
+            final long serial = ++lastSerial;
+            if (places.add(serial % Network.MAX_GUESTS)) {
+                return serial;
+            }
+        }
+        throw new IOException(
+                "a worker has at most " + Network.MAX_GUESTS + " sandboxes with processes");
+    }
+
+    @Override
+    public void close() {
+        gate.writeLock().lock();
+        closed = true;
+        gate.writeLock().unlock();
+        started.forEach(Guest::kill);
+        takeSpare().join().ifPresent(HostGuest::discard);
+        CompletableFuture.allOf(started.stream().map(Guest::end).toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, Programs.PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
+        threads.shutdown();
+    }
+}

@@ -1,0 +1,238 @@
+package io.berth.isolation;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Launches on the worker's own kernel, with the best confinement and limits that work there. */
+final class HostLauncher implements Launcher {
+    private static final String DELEGATE =
+            "on cgroups v2 run the worker as berth-worker.service or under 'systemd-run --user --scope -p Delegate=yes', on v1 as root";
+    private static final int TRIAL_MEMORY_MB = 128;
+
+    private final IsolationSettings settings;
+    private final Consumer<String> warnings;
+    private final List<Protection> protections = new ArrayList<>();
+
+    private final EventLoopGroup loop =
+            new MultiThreadIoEventLoopGroup(
+                    1,
+                    new DefaultThreadFactory("berth-runtime-api", true),
+                    Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    private Workspace workspace;
+    private Limits.Factory limits = name -> new WatchedLimits();
+    private Network network;
+    private Parts parts;
+    private HostGuests guests;
+
+    /** What guests are made of. */
+    record Parts(
+            Confinement confinement,
+            Network network,
+            Limits.Factory limits,
+            Path workspace,
+            URI frontEnd,
+            Consumer<String> warnings) {
+        String codePath(final Path code) {
+            return confinement.hasNamespaces() ? GuestFiles.CODE : code.toAbsolutePath().toString();
+        }
+    }
+
+    /**
+     * @param useCgroups false: only tells whether it could.
+     */
+    HostLauncher(
+            final IsolationSettings settings,
+            final Path directory,
+            final boolean useCgroups,
+            final Consumer<String> warnings)
+            throws IOException {
+        this.settings = settings;
+        this.warnings = warnings;
+        try {
+            final Protection limited = openWorkspaceAndLimits(directory, useCgroups);
+            protections.add(chooseConfinement());
+            protections.add(network.protection());
+            protections.add(limited);
+        } catch (final IOException | RuntimeException failed) {
+            close();
+            throw failed;
+        }
+    }
+
+    private Protection openWorkspaceAndLimits(final Path directory, final boolean useCgroups)
+            throws IOException {
+        try {
+            final Cgroup own = HostCgroups.REAL.find();
+            workspace = new Workspace(directory, own.directories());
+            if (useCgroups) {
+                limits = own.createForGuests(workspace.name(), HostCgroups.REAL.maxTasks(own));
+            }
+            final String found = "cgroups v" + own.version();
+            return own.sharesProcessor()
+                    ? new Protection("sandbox-limits", found, "")
+                    : new Protection(
+                            "sandbox-limits",
+                            found + " without shares of the processor",
+                            "delegate the controller cpu as well");
+        } catch (final IOException none) {
+            if (workspace == null) {
+                workspace = new Workspace(directory, List.of());
+            }
+            return isLinux()
+                    ? new Protection(
+                            "sandbox-limits",
+                            "memory is only checked at intervals, and the processor is not shared by it: "
+                                    + none.getMessage(),
+                            DELEGATE)
+                    : new Protection(
+                            "sandbox-limits", "memory is not limited", "run workers on Linux");
+        }
+    }
+
+    private Protection chooseConfinement() throws IOException {
+        final boolean auto = settings.kind() == LauncherKind.AUTO;
+        final Set<String> failures = new LinkedHashSet<>();
+        for (final LauncherKind kind :
+                auto
+                        ? List.of(LauncherKind.BUBBLEWRAP, LauncherKind.RUNC, LauncherKind.PLAIN)
+                        : List.of(settings.kind())) {
+            try {
+                tryOut(kind);
+            } catch (final IOException failed) {
+                failures.add(failed.getMessage());
+                closeGuests();
+                continue;
+            }
+            final String why =
+                    failures.isEmpty() ? "" : ", since " + String.join(" and ", failures);
+            return kind == LauncherKind.PLAIN
+                    ? new Protection(
+                            "isolation",
+                            "none: functions are plain processes that can read the worker's keys"
+                                    + why,
+                            auto
+                                    ? "on Linux, install bubblewrap and iproute2 and allow user namespaces (docs/isolation.md)"
+                                    : IsolationSettings.KIND + "=auto")
+                    : new Protection("isolation", kind + why, "");
+        }
+        throw new IOException(
+                IsolationSettings.KIND
+                        + "="
+                        + settings.kind()
+                        + " does not work here: "
+                        + String.join(" and ", failures));
+    }
+
+    /** That a program is installed does not say that kernel and policy let it work. */
+    private void tryOut(final LauncherKind kind) throws IOException {
+        final Confinement confinement = confinement(kind);
+        network =
+                confinement.hasNamespaces()
+                        ? new PrivateNetwork(
+                                settings, workspace.directory().resolve("router"), eventLoop())
+                        : new HostNetwork(eventLoop());
+        parts =
+                new Parts(
+                        confinement,
+                        network,
+                        limits,
+                        workspace.directory(),
+                        settings.frontEnd(),
+                        warnings);
+        guests = new HostGuests(parts);
+        final Guest trial =
+                launch(
+                        new GuestSpec(
+                                List.of("true"),
+                                Map.of(),
+                                Path.of("/usr"),
+                                List.of(),
+                                TRIAL_MEMORY_MB),
+                        Channel::close);
+        Programs.await(kind.toString(), trial.end()::isDone);
+        if (trial.end().join().number() != 0) {
+            throw new IOException(kind + " fails (" + Programs.said(trial.output()) + ")");
+        }
+    }
+
+    private Confinement confinement(final LauncherKind kind) throws IOException {
+        if (kind == LauncherKind.PLAIN) {
+            return new ProcessGroup();
+        }
+        if (!Epoll.isAvailable()) {
+            throw new IOException(
+                    isLinux()
+                            ? "Netty's native library does not load ("
+                                    + Epoll.unavailabilityCause()
+                                    + ")"
+                            : "the host is not Linux");
+        }
+        final List<Path> secrets = new ArrayList<>(settings.secrets());
+        final Path given = workspace.directory().getParent();
+        secrets.add(given);
+        secrets.add(given.resolve(".."));
+        final GuestFiles files = new GuestFiles(secrets);
+        return kind == LauncherKind.RUNC
+                ? new Runc(files)
+                : new Bubblewrap(files, workspace.directory());
+    }
+
+    private static boolean isLinux() {
+        return System.getProperty("os.name").equals("Linux");
+    }
+
+    List<Protection> protections() {
+        return List.copyOf(protections);
+    }
+
+    @Override
+    public EventLoop eventLoop() {
+        return loop.next();
+    }
+
+    @Override
+    public String codePath(final Path code) {
+        return parts.codePath(code);
+    }
+
+    @Override
+    public Guest launch(final GuestSpec spec, final Consumer<Channel> connections)
+            throws IOException {
+        return guests.launch(spec, connections);
+    }
+
+    private void closeGuests() {
+        if (guests != null) {
+            guests.close();
+        }
+        if (network != null) {
+            network.close();
+            network = null;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closeGuests();
+        if (workspace != null) {
+            workspace.close();
+        }
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}

@@ -1,0 +1,51 @@
+package io.berth.isolation;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The host's own network. A guest is known by its port on loopback. */
+record HostNetwork(EventLoop loop) implements Network {
+    private static final String LOOPBACK = "127.0.0.1";
+
+    @Override
+    public Port attach(final long serial, final Consumer<Channel> connections) throws IOException {
+        final Channel listener =
+                Network.listening(
+                        Network.server(
+                                        loop,
+                                        () ->
+                                                Epoll.isAvailable()
+                                                        ? new EpollServerSocketChannel()
+                                                        : new NioServerSocketChannel(),
+                                        connections)
+                                .bind(LOOPBACK, 0));
+        final int port = ((InetSocketAddress) listener.localAddress()).getPort();
+        return new Port(List.of(), "", LOOPBACK + ":" + port, listener::isOpen, listener::close);
+    }
+
+    @Override
+    public String translate(final URI url) {
+        return url.toString();
+    }
+
+    @Override
+    public Protection protection() {
+        return new Protection(
+                "sandbox-network",
+                "the host's: functions reach the cell's ports",
+                "use bubblewrap or runc");
+    }
+
+    @Override
+    public void close() {
+        // Each listener has ended with its guest.
+    }
+}

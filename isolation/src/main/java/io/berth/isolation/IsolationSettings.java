@@ -1,0 +1,127 @@
+package io.berth.isolation;
+
+import io.berth.config.ProcessProperties;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a launcher needs of a worker's configuration.
+ *
+ * @param nodes their ingress endpoints, not resolved.
+ * @param workerPort for payloads; 0: none.
+ * @param metricsPort 0: none.
+ * @param frontEnd which functions may reach; null: none.
+ * @param allowed for functions, whatever else closes it.
+ * @param denied to functions, beside the cell.
+ * @param secrets files and directories that no function sees, wherever they are.
+ */
+public record IsolationSettings(
+        LauncherKind kind,
+        List<InetSocketAddress> nodes,
+        int workerPort,
+        int metricsPort,
+        URI frontEnd,
+        List<Destination> allowed,
+        List<Destination> denied,
+        List<Path> secrets) {
+    static final String KIND = "berth.worker.isolation";
+    private static final String FRONT_END = "berth.worker.endpoint.url";
+    private static final Pattern ENDPOINT = Pattern.compile("(?:\\d+=)?(.*):(\\d{1,5})");
+
+    /** For a launcher that belongs to no cell. */
+    public static IsolationSettings defaults() {
+        return of(new ProcessProperties(new Properties(), Map.of(), new Properties()));
+    }
+
+    /**
+     * Looks at nothing but the properties.
+     *
+     * @throws ConfigurationException with one line.
+     */
+    public static IsolationSettings of(final ProcessProperties properties) {
+        return new IsolationSettings(
+                properties.choice(KIND, LauncherKind.class, LauncherKind.AUTO),
+                endpoints(properties, "berth.cluster.ingress").toList(),
+                port(properties, "berth.worker.endpoint"),
+                port(properties, "berth.http.address"),
+                frontEnd(properties.text(FRONT_END)),
+                destinations(properties, "berth.worker.network.allow"),
+                destinations(properties, "berth.worker.network.deny"),
+                Stream.of(
+                                "berth.worker.key",
+                                "berth.keys.file",
+                                "berth.aeron.dir",
+                                "berth.worker.function.log.dir",
+                                "berth.worker.history.dir")
+                        .map(properties::path)
+                        .filter(Objects::nonNull)
+                        .toList());
+    }
+
+    public IsolationSettings withKind(final LauncherKind other) {
+        return new IsolationSettings(
+                other, nodes, workerPort, metricsPort, frontEnd, allowed, denied, secrets);
+    }
+
+    private static Stream<String> items(final ProcessProperties properties, final String key) {
+        return Stream.of(properties.text(key, "").split("[,;\\s]+"))
+                .filter(item -> !item.isEmpty());
+    }
+
+    /** The worker itself refuses what is wrong with these. */
+    private static Stream<InetSocketAddress> endpoints(
+            final ProcessProperties properties, final String key) {
+        return items(properties, key)
+                .map(ENDPOINT::matcher)
+                .filter(parts -> parts.matches() && Integer.parseInt(parts.group(2)) <= 0xFFFF)
+                .map(
+                        parts ->
+                                InetSocketAddress.createUnresolved(
+                                        parts.group(1), Integer.parseInt(parts.group(2))));
+    }
+
+    private static int port(final ProcessProperties properties, final String key) {
+        return endpoints(properties, key)
+                .mapToInt(InetSocketAddress::getPort)
+                .findFirst()
+                .orElse(0);
+    }
+
+    private static List<Destination> destinations(
+            final ProcessProperties properties, final String key) {
+        return items(properties, key)
+                .map(
+                        item ->
+                                Destination.parse(item)
+                                        .orElseThrow(
+                                                () ->
+                                                        ProcessProperties.bad(
+                                                                key, item, Destination.FORM)))
+                .toList();
+    }
+
+    private static URI frontEnd(final String text) {
+        if (text == null) {
+            return null;
+        }
+        try {
+            final URI url = new URI(text);
+            if (text.matches("(?i)https?://.*")
+                    && url.getHost() != null
+                    && url.getPort() <= 0xFFFF) {
+                return url;
+            }
+        } catch (final URISyntaxException ignored) {
+            // Refused as any other text.
+        }
+        throw ProcessProperties.bad(FRONT_END, text, "a URL such as http://10.0.0.1:9000");
+    }
+}

@@ -1,0 +1,18 @@
+package io.berth.isolation;
+
+import java.util.Locale;
+
+/** The values of {@code berth.worker.isolation}. */
+public enum LauncherKind {
+    /** The first of the others that works on the host. */
+    AUTO,
+    BUBBLEWRAP,
+    RUNC,
+    /** A process group with the worker's user, files and network. */
+    PLAIN;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,154 @@
+package io.berth.isolation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds and runs the host's programs. They get nothing of the worker's environment. */
+final class Programs {
+    static final String SHELL = "/bin/sh";
+    static final String SYSTEM_PATH =
+            "/usr/local/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin";
+
+    /** So long that a busy host is never taken for one that can't isolate. */
+    static final long PATIENCE_SECONDS = 60;
+
+    private static final Optional<String> SETSID = find("setsid");
+
+    private Programs() {}
+
+    /** A condition that may find that it will never hold. */
+    interface Condition {
+        boolean holds() throws IOException;
+    }
+
+    static Optional<String> find(final String name) {
+        return Stream.of((SYSTEM_PATH + ":" + System.getenv("PATH")).split(":"))
+                .map(directory -> new File(directory, name))
+                .filter(file -> file.isAbsolute() && file.isFile() && file.canExecute())
+                .map(File::getPath)
+                .findFirst();
+    }
+
+    static String require(final String name, final String debianPackage) throws IOException {
+        return find(name)
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        name
+                                                + " is not installed (package "
+                                                + debianPackage
+                                                + ")"));
+    }
+
+    /** In a session of its own: Ctrl-C is for the worker, which lets its calls finish. */
+    static ProcessBuilder builder(final List<String> command) {
+        final ProcessBuilder builder =
+                new ProcessBuilder(Stream.concat(SETSID.stream(), command.stream()).toList());
+        builder.environment().clear();
+        builder.environment().put("PATH", SYSTEM_PATH);
+        return builder.redirectErrorStream(true);
+    }
+
+    /** Runs a program that prints little, and returns that. */
+    static String run(final List<String> command, final String input) throws IOException {
+        final Process process = builder(command).start();
+        try {
+            send(process, input);
+            if (!awaitExit(process, TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS))
+                    || process.exitValue() != 0) {
+                throw new IOException(said(process.getInputStream()));
+            }
+            return said(process.getInputStream());
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /** Gives a process all its input. */
+    static void send(final Process process, final String input) {
+        try (OutputStream stream = process.getOutputStream()) {
+            stream.write(input.getBytes(UTF_8));
+        } catch (final IOException ignored) {
+            // It has ended; its status and output say why.
+        }
+    }
+
+    /** Runs a script up to the NUL that it prints when it is ready. */
+    static Process startUntilReady(final List<String> wrapper, final String script)
+            throws IOException {
+        final Process process = builder(with(wrapper, SHELL, "-ec", script)).start();
+        final CompletableFuture<Process> watch = new CompletableFuture<>();
+        watch.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(late -> process.destroyForcibly());
+        try {
+            final ByteArrayOutputStream said = new ByteArrayOutputStream();
+            for (int next = process.getInputStream().read();
+                    next != 0;
+                    next = process.getInputStream().read()) {
+                if (next < 0) {
+                    process.destroyForcibly();
+                    throw new IOException(oneLine(said.toString(UTF_8)));
+                }
+                said.write(next);
+            }
+            return process;
+        } finally {
+            watch.complete(process);
+        }
+    }
+
+    /** Goes on when interrupted, since nothing may be left half removed. */
+    static boolean awaitExit(final Process process, final long milliseconds) {
+        try {
+            return process.waitFor(milliseconds, TimeUnit.MILLISECONDS);
+        } catch (final InterruptedException interrupted) {
+            final boolean ended = awaitExit(process, milliseconds);
+            Thread.currentThread().interrupt();
+            return ended;
+        }
+    }
+
+    static void await(final String what, final Condition condition) throws IOException {
+        final long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        while (!condition.holds()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("waited " + PATIENCE_SECONDS + " s for " + what);
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        }
+    }
+
+    /** What has been printed so far, in one line. */
+    static String said(final InputStream output) throws IOException {
+        return oneLine(new String(output.readNBytes(output.available()), UTF_8));
+    }
+
+    static String oneLine(final String text) {
+        return text.isBlank() ? "it gave no reason" : text.strip().replaceAll("\\s+", " ");
+    }
+
+    static List<String> with(final List<String> command, final String... more) {
+        return Stream.concat(command.stream(), Stream.of(more)).toList();
+    }
+
+    /** One word for a shell, whatever is in it. */
+    static String quote(final Object word) {
+        return "'" + word.toString().replace("'", "'\\''") + "'";
+    }
+
+    static String line(final List<String> words) {
+        return words.stream().map(Programs::quote).collect(Collectors.joining(" "));
+    }
+}

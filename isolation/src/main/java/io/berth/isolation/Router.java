@@ -1,0 +1,185 @@
+package io.berth.isolation;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import java.io.IOException;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A user and a network namespace between the guests and the host. It has the Runtime API's socket,
+ * the {@link Firewall} and the {@link Uplink}. A process holds it until the worker's pipe closes.
+ */
+final class Router implements AutoCloseable {
+    static final int RUNTIME_API_PORT = 9001;
+
+    private final String nsenter = Programs.require("nsenter", "util-linux");
+    private final String ip = Programs.require("ip", "iproute2");
+    private final Process holder;
+    private List<Family> families = List.of(Family.IPV4);
+    private Protection protection;
+    private Channel listener;
+    private Uplink uplink;
+
+    Router(
+            final IsolationSettings settings,
+            final Path directory,
+            final EventLoop loop,
+            final Consumer<Channel> connections)
+            throws IOException {
+        Files.createDirectories(directory);
+        try {
+            holder =
+                    Programs.startUntilReady(
+                            List.of(
+                                    Programs.require("unshare", "util-linux"),
+                                    "--user",
+                                    "--map-root-user",
+                                    "--net"),
+                            "cd %1$s; %2$s link set lo up; %2$s address add %3$s dev lo; echo 1 >/proc/sys/net/ipv4/conf/default/rp_filter; printf '\\0'; read -r _"
+                                    .formatted(
+                                            Programs.quote(directory),
+                                            Programs.quote(ip),
+                                            Family.IPV4.router));
+        } catch (final IOException refused) {
+            throw new IOException(
+                    "user namespaces are not allowed (" + refused.getMessage() + ")", refused);
+        }
+        // By way of /proc, since the name of a Unix socket has to be short.
+        try (ListenerHandover handover =
+                new ListenerHandover(enter(), Path.of("/proc/" + pid(), "cwd/handover"))) {
+            connect(settings, directory);
+            final int socket = handover.receive();
+            listener =
+                    Network.listening(
+                            Network.server(
+                                            loop,
+                                            () -> new EpollServerSocketChannel(socket),
+                                            connections)
+                                    .register());
+        } catch (final IOException | RuntimeException failed) {
+            close();
+            throw failed;
+        }
+    }
+
+    /** Without a firewall there is no uplink. Guests run all the same. */
+    private void connect(final IsolationSettings settings, final Path directory)
+            throws IOException {
+        // A new namespace may inherit that the host forwards.
+        forward(List.of(Family.IPV4), 0);
+        try {
+            final List<NetworkInterface> devices = NetworkInterface.networkInterfaces().toList();
+            final Optional<String> withIpv6 =
+                    devices.stream()
+                            .filter(Router::hasIpv6)
+                            .map(NetworkInterface::getName)
+                            .findFirst();
+            final List<Family> wanted = withIpv6.isPresent() ? List.of(Family.values()) : families;
+            run(
+                    Firewall.rules(
+                            settings,
+                            devices.stream().flatMap(NetworkInterface::inetAddresses).toList()),
+                    Programs.require("nft", "nftables"),
+                    "-f",
+                    "-");
+            if (!Files.isWritable(Path.of("/dev/net/tun"))) {
+                throw new IOException("this user can't open /dev/net/tun");
+            }
+            run(Uplink.deviceScript(wanted), ip, "-batch", "-");
+            forward(wanted, 1);
+            uplink = new Uplink(pid(), withIpv6, directory);
+            Programs.await(
+                    uplink.name(),
+                    () -> {
+                        uplink.requireRunning();
+                        return run("", ip, "link", "show", Uplink.DEVICE).contains("LOWER_UP");
+                    });
+            uplink.keepRunning();
+            families = wanted;
+            protection =
+                    new Protection(
+                            "sandbox-network",
+                            "private, filtered, through " + uplink.name(),
+                            uplink.remedy());
+        } catch (final IOException missing) {
+            protection =
+                    new Protection(
+                            "sandbox-network",
+                            "functions reach no network: " + missing.getMessage(),
+                            "install nftables and slirp4netns or passt, and let the worker's user open /dev/net/tun");
+        }
+    }
+
+    private void forward(final List<Family> which, final int on) throws IOException {
+        for (final Family family : which) {
+            run(
+                    "echo "
+                            + on
+                            + " >/proc/sys/net/"
+                            + family.name().toLowerCase(Locale.ROOT)
+                            + "/conf/all/forwarding",
+                    Programs.SHELL);
+        }
+    }
+
+    private static boolean hasIpv6(final NetworkInterface device) {
+        return device.inetAddresses()
+                .anyMatch(
+                        address ->
+                                Family.of(address) == Family.IPV6
+                                        && !address.isLinkLocalAddress()
+                                        && !address.isLoopbackAddress());
+    }
+
+    private String run(final String input, final String... command) throws IOException {
+        return Programs.run(Programs.with(enter(), command), input);
+    }
+
+    private List<String> enter() {
+        return Programs.with(enterAsOwner(), "--user", "--preserve-credentials");
+    }
+
+    /** Runs a command with the right to change this network. Root has it where it is. */
+    List<String> asOwner() {
+        return GuestUser.WORKER_IS_ROOT ? List.of() : enter();
+    }
+
+    /** Runs a command in this network, for one who has that right. */
+    List<String> enterAsOwner() {
+        return List.of(nsenter, "--target", Long.toString(pid()), "--net");
+    }
+
+    long pid() {
+        return holder.pid();
+    }
+
+    boolean isAlive() {
+        return holder.isAlive();
+    }
+
+    List<Family> families() {
+        return families;
+    }
+
+    Protection protection() {
+        return protection;
+    }
+
+    @Override
+    public void close() {
+        if (listener != null) {
+            listener.close().awaitUninterruptibly();
+        }
+        if (uplink != null) {
+            uplink.close();
+        }
+        holder.destroyForcibly().onExit().join();
+    }
+}

@@ -1,0 +1,81 @@
+package io.berth.isolation;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The system calls that guests are refused: those that namespaces do not separate, and new user
+ * namespaces, in which a guest could mount its own cgroup and raise its limits.
+ */
+final class SystemCalls {
+    private static final int EPERM = 1;
+
+    /** Makes libraries fall back on an older call. */
+    private static final int ENOSYS = 38;
+
+    private static final int CLONE_NEWUSER = 0x1000_0000;
+    private static final int AF_VSOCK = 40;
+
+    static final List<Refusal> REFUSED =
+            List.of(
+                    new Refusal("clone", 56, 220, EPERM, CLONE_NEWUSER, CLONE_NEWUSER),
+                    new Refusal("unshare", 272, 97, EPERM, CLONE_NEWUSER, CLONE_NEWUSER),
+                    new Refusal("socket", 41, 198, EPERM, -1, AF_VSOCK),
+                    new Refusal("clone3", 435, 435, ENOSYS, 0, 0),
+                    new Refusal("io_uring_setup", 425, 425, ENOSYS, 0, 0),
+                    new Refusal("add_key", 248, 217, EPERM, 0, 0),
+                    new Refusal("request_key", 249, 218, EPERM, 0, 0),
+                    new Refusal("keyctl", 250, 219, EPERM, 0, 0),
+                    new Refusal("syslog", 103, 116, EPERM, 0, 0),
+                    new Refusal("bpf", 321, 280, EPERM, 0, 0),
+                    new Refusal("perf_event_open", 298, 241, EPERM, 0, 0),
+                    new Refusal("userfaultfd", 323, 282, EPERM, 0, 0));
+
+    // Classic BPF over struct seccomp_data.
+    private static final int LOAD = 0x20;
+    private static final int AND = 0x54;
+    private static final int IF_EQUAL = 0x15;
+    private static final int IF_AT_LEAST = 0x35;
+    private static final int RETURN = 0x06;
+    private static final int NUMBER = 0;
+    private static final int ARCHITECTURE = 4;
+    private static final int FIRST_ARGUMENT = 16;
+    private static final int ERRNO = 0x0005_0000;
+    private static final int ALLOW = 0x7FFF_0000;
+    private static final int X86_64 = 0xC000_003E;
+    private static final int AARCH64 = 0xC000_00B7;
+    private static final int FIRST_OF_X32 = 0x4000_0000;
+
+    /** Holds where the bits {@code mask} of the first argument are {@code value}. */
+    record Refusal(String name, int onX86, int onArm, int errno, int mask, int value) {}
+
+    private SystemCalls() {}
+
+    /** The filter for this processor. Calls in the manner of another are all refused. */
+    static byte[] filter() {
+        final boolean arm = System.getProperty("os.arch").equals("aarch64");
+        final ByteBuffer program = ByteBuffer.allocate(4_096).order(ByteOrder.LITTLE_ENDIAN);
+        put(program, LOAD, ARCHITECTURE, 0);
+        put(program, IF_EQUAL, arm ? AARCH64 : X86_64, 2);
+        put(program, LOAD, NUMBER, 0);
+        put(program, IF_AT_LEAST, FIRST_OF_X32, 1);
+        put(program, RETURN, ERRNO | ENOSYS, 0);
+        for (final Refusal refusal : REFUSED) {
+            put(program, LOAD, NUMBER, 0);
+            put(program, IF_EQUAL, arm ? refusal.onArm : refusal.onX86, 4);
+            put(program, LOAD, FIRST_ARGUMENT, 0);
+            put(program, AND, refusal.mask, 0);
+            put(program, IF_EQUAL, refusal.value, 1);
+            put(program, RETURN, ERRNO | refusal.errno, 0);
+        }
+        put(program, RETURN, ALLOW, 0);
+        return Arrays.copyOf(program.array(), program.position());
+    }
+
+    private static void put(
+            final ByteBuffer program, final int operation, final int operand, final int elseSkip) {
+        program.putShort((short) operation).put((byte) 0).put((byte) elseSkip).putInt(operand);
+    }
+}

@@ -1,0 +1,98 @@
+package io.berth.isolation;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Limits on a host without cgroups: a lower priority, and memory that is looked at in /proc. */
+final class WatchedLimits implements Limits {
+    private static final long INTERVAL_MS = 200;
+    private static final int INTERVALS_WHILE_IDLE = 10;
+
+    private volatile long limit;
+    private volatile long peak;
+    private volatile boolean idle;
+
+    @Override
+    public String joinScript() {
+        return "renice -n 5 -p $$ >/dev/null 2>&1 || :\n";
+    }
+
+    @Override
+    public boolean countsTasks() {
+        return false;
+    }
+
+    @Override
+    public void limitMemory(final long bytes) {
+        limit = bytes;
+    }
+
+    @Override
+    public void watch(final Process process) {
+        for (long turn = 0;
+                !ranOutOfMemory() && !Programs.awaitExit(process, INTERVAL_MS);
+                turn++) {
+            if (!idle || turn % INTERVALS_WHILE_IDLE == 0) {
+                final List<Path> family = family(process.pid());
+                final long resident = family.stream().mapToLong(WatchedLimits::resident).sum();
+                peak =
+                        Math.max(
+                                peak,
+                                resident <= limit
+                                        ? resident
+                                        : family.stream()
+                                                .mapToLong(WatchedLimits::proportional)
+                                                .sum());
+            }
+        }
+    }
+
+    private static List<Path> family(final long pid) {
+        final List<Path> family = new ArrayList<>(List.of(Path.of("/proc/" + pid)));
+        for (int i = 0; i < family.size(); i++) {
+            for (final Path thread : KernelFiles.list(family.get(i).resolve("task"))) {
+                KernelFiles.words(thread.resolve("children"))
+                        .forEach(child -> family.add(Path.of("/proc", child)));
+            }
+        }
+        return family;
+    }
+
+    private static long resident(final Path process) {
+        return bytes(process.resolve("status"), "Rss");
+    }
+
+    /** Costs more, but counts once what forked processes share. */
+    private static long proportional(final Path process) {
+        final long bytes = bytes(process.resolve("smaps_rollup"), "Pss_");
+        return bytes > 0 ? bytes : resident(process);
+    }
+
+    private static long bytes(final Path file, final String measure) {
+        final List<String> words = KernelFiles.words(file);
+        return (KernelFiles.field(words, measure + "Anon:")
+                        + KernelFiles.field(words, measure + "Shmem:"))
+                << 10;
+    }
+
+    @Override
+    public boolean ranOutOfMemory() {
+        return peak > limit;
+    }
+
+    @Override
+    public long peakMemoryBytes() {
+        return peak;
+    }
+
+    @Override
+    public void setFrozen(final boolean frozen) {
+        idle = frozen;
+    }
+
+    @Override
+    public void remove() {
+        // Nothing was made.
+    }
+}

@@ -1,0 +1,127 @@
+package io.berth.isolation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The directory of one launcher, which names all that the launcher has made. One script removes
+ * that: it waits beside the worker for its end, and a successor runs it if it was killed, too.
+ */
+final class Workspace implements AutoCloseable {
+    private static final String PREFIX = "berth-sandboxes-";
+
+    private final Path directory;
+    private final Process sweeper;
+
+    /**
+     * @param cgroups in each of them the launcher may make a child of this workspace's name.
+     */
+    Workspace(final Path parent, final Collection<Path> cgroups) throws IOException {
+        Files.createDirectories(parent);
+        directory = Files.createTempDirectory(parent.toRealPath(), PREFIX);
+        owner(directory).write(ProcessHandle.current().pid());
+        Files.write(
+                directory.resolve("cgroups"),
+                cgroups.stream().map(cgroup -> cgroup.resolve(name()).toString()).toList());
+        sweeper = startSweeper(directory);
+    }
+
+    /** Sweeps the workspaces of workers that have ended. */
+    static void sweepAbandoned(final Path parent) throws IOException {
+        for (final Path directory : KernelFiles.list(parent)) {
+            if (directory.getFileName().toString().startsWith(PREFIX)
+                    && isOurs(directory)
+                    && owner(directory).process().isEmpty()) {
+                for (final Path part : KernelFiles.list(directory)) {
+                    if (Files.isDirectory(part) && PidFile.in(part).process().isEmpty()) {
+                        Files.deleteIfExists(PidFile.in(part).file());
+                    }
+                }
+                finish(startSweeper(directory));
+            }
+        }
+    }
+
+    /** Another user's directory must not tell whom to kill. */
+    private static boolean isOurs(final Path directory) throws IOException {
+        try {
+            return Files.getAttribute(directory, "unix:uid", LinkOption.NOFOLLOW_LINKS)
+                    .toString()
+                    .equals(Programs.run(List.of("id", "-u"), ""));
+        } catch (final NoSuchFileException swept) {
+            return false;
+        }
+    }
+
+    private static PidFile owner(final Path directory) {
+        return new PidFile(directory.resolve("owner"));
+    }
+
+    private static Process startSweeper(final Path directory) throws IOException {
+        try (InputStream script = Workspace.class.getResourceAsStream("sweep.sh")) {
+            final ProcessBuilder builder =
+                    Programs.builder(
+                            List.of(
+                                    Programs.SHELL,
+                                    "-c",
+                                    "eval \"$SWEEP\"",
+                                    "berth-sweeper",
+                                    directory.toAbsolutePath().toString()));
+            builder.environment().put("SWEEP", new String(script.readAllBytes(), UTF_8));
+            return builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        }
+    }
+
+    private static void finish(final Process sweeper) {
+        Programs.send(sweeper, "");
+        Programs.awaitExit(sweeper, TimeUnit.SECONDS.toMillis(Programs.PATIENCE_SECONDS));
+    }
+
+    /** Removes a directory, however deep and locked a function has left it. */
+    static void remove(final Path part) throws IOException {
+        try {
+            for (final Path entry : KernelFiles.list(part)) {
+                Files.delete(entry);
+            }
+            Files.deleteIfExists(part);
+        } catch (final IOException notFlat) {
+            Programs.run(
+                    List.of(
+                            Programs.SHELL,
+                            "-c",
+                            "chmod -R u+rwX \"$0\"; rm -rf \"$0\"",
+                            part.toString()),
+                    "");
+        }
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Unique on the host. */
+    String name() {
+        return directory.getFileName().toString();
+    }
+
+    @Override
+    public void close() {
+        finish(sweeper);
+        try {
+            if (Files.exists(directory)) {
+                finish(startSweeper(directory));
+            }
+        } catch (final IOException ignored) {
+            // Left to the successor.
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package io.berth.isolation;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.isolation.GuestEnd.Cause;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * The contract of {@link Launcher}, for each kind. Every script ends by itself if a limit fails.
+ */
+class LauncherContractTest {
+    private static final Map<LauncherKind, Scripts> OPEN = new HashMap<>();
+    @TempDir static Path directory;
+
+    @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)
+    @ParameterizedTest
+    @EnumSource(names = {"BUBBLEWRAP", "RUNC", "PLAIN"})
+    @interface EachKind {}
+
+    private static Scripts scripts(final LauncherKind kind) throws IOException {
+        if (!OPEN.containsKey(kind)) {
+            OPEN.put(kind, Scripts.of(kind, directory.resolve(kind.name())));
+        }
+        return OPEN.get(kind);
+    }
+
+    @AfterAll
+    static void close() {
+        OPEN.values().forEach(Scripts::close);
+    }
+
+    @EachKind
+    void shouldTellOutputAndWhyItEnded(final LauncherKind kind) throws IOException {
+        final Scripts scripts = scripts(kind);
+        final Guest exits = scripts.start("echo out; cat; echo err >/dev/stderr; exit 3");
+        assertEquals(List.of("err", "out"), Scripts.outputOf(exits).lines().sorted().toList());
+        assertEquals(new GuestEnd(Cause.EXITED, 3), Scripts.endOf(exits));
+        final Guest crashes = scripts.start("kill -SEGV $$");
+        assertEquals("", Scripts.outputOf(crashes));
+        assertEquals(new GuestEnd(Cause.SIGNALLED, 11), Scripts.endOf(crashes));
+        final Guest missing =
+                scripts.start(
+                        new GuestSpec(
+                                List.of("./bootstrap"), Map.of(), scripts.code, List.of(), 64));
+        assertTrue(Scripts.outputOf(missing).contains("bootstrap"));
+        assertEquals(Cause.EXITED, Scripts.endOf(missing).cause());
+    }
+
+    @EachKind
+    void shouldTieConnectionsToTheirGuest(final LauncherKind kind) throws IOException {
+        final Scripts scripts = scripts(kind);
+        final GuestSpec spec = scripts.spec(Scripts.ASK_WORKER, Map.of());
+        final Guest first = scripts.launcher.launch(spec, Scripts.saying("first"));
+        final Guest second = scripts.launcher.launch(spec, Scripts.saying("second"));
+        assertEquals("first", Scripts.outputOf(first));
+        assertEquals("second", Scripts.outputOf(second));
+    }
+
+    @Test
+    void shouldBoundTheConnectionsOfAGuest() throws IOException {
+        assertEquals(
+                "" + HostGuest.MAX_CONNECTIONS,
+                scripts(LauncherKind.BUBBLEWRAP)
+                        .run(
+                                "for ((n = 0; n < 300; n++)); do exec {fd}</dev/tcp/${AWS_LAMBDA_RUNTIME_API/://}; read -u $fd || break; done; echo $n"));
+    }
+
+    @EachKind
+    void shouldGiveTheEnvironmentToTheProgramAlone(final LauncherKind kind) throws IOException {
+        final Scripts scripts = scripts(kind);
+        final String mark = UUID.randomUUID().toString();
+        final String value = mark + " 'a' \"b\" $(exit) `exit` \\ %s\n); exit";
+        final Guest guest =
+                scripts.start(
+                        scripts.spec(
+                                "echo \"$SECRET\"; echo $UMLAUT; exec sleep 60",
+                                Map.of("SECRET", value, "UMLAUT", "ü")));
+        assertEquals(
+                value, Scripts.nextLine(guest.output()) + "\n" + Scripts.nextLine(guest.output()));
+        assertEquals("ü", new String(Scripts.nextLine(guest.output()).getBytes(ISO_8859_1), UTF_8));
+        assertEquals(List.of(), Scripts.processesWith(mark));
+        assertTrue(
+                ProcessHandle.current()
+                                .descendants()
+                                .filter(
+                                        process ->
+                                                KernelFiles.read(
+                                                                Path.of(
+                                                                        "/proc/" + process.pid(),
+                                                                        "environ"))
+                                                        .contains(mark))
+                                .count()
+                        <= 1);
+        guest.kill();
+        assertEquals(
+                "AWS_LAMBDA_RUNTIME_API HOME PATH PWD SHLVL TMPDIR",
+                scripts.run("echo $(compgen -e -X _)"));
+    }
+
+    @Test
+    void shouldRefuseAnEnvironmentThatNoProcessCanHave() throws IOException {
+        final Scripts scripts = scripts(LauncherKind.PLAIN);
+        assertTrue(
+                assertThrows(
+                                IOException.class,
+                                () -> scripts.start(scripts.spec("", Map.of("a b", ""))))
+                        .getMessage()
+                        .contains("'a b' needs a name"));
+        assertTrue(
+                assertThrows(
+                                IOException.class,
+                                () -> scripts.start(scripts.spec("", Map.of("A", "\0"))))
+                        .getMessage()
+                        .contains("NUL"));
+    }
+
+    @EachKind
+    void shouldKillAllProcessesAlsoWhenFrozenOrStarting(final LauncherKind kind)
+            throws IOException {
+        final Guest guest =
+                scripts(kind).start("trap '' TERM; sleep 101 & sleep 101 & echo up; wait");
+        assertEquals("up", Scripts.nextLine(guest.output()));
+        final List<ProcessHandle> processes = Scripts.processesWith("sleep 101");
+        assertFalse(processes.isEmpty());
+        guest.freeze();
+        guest.kill();
+        assertEquals(Cause.KILLED, Scripts.endOf(guest).cause());
+        Scripts.awaitGone(processes);
+        final Guest starting = scripts(kind).start("sleep 100");
+        starting.kill();
+        assertEquals(Cause.KILLED, Scripts.endOf(starting).cause());
+    }
+
+    @EachKind
+    void shouldEndAGuestAtItsMemory(final LauncherKind kind) throws IOException {
+        Scripts.assumeCgroups();
+        final Guest guest = scripts(kind).start("dd if=/dev/zero of=/dev/null bs=128M count=1");
+        assertEquals(Cause.OUT_OF_MEMORY, Scripts.endOf(guest).cause());
+        assertEquals(Scripts.MEMORY_MB, guest.peakMemoryBytes() >> 20, 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BUBBLEWRAP", "RUNC"})
+    void shouldConfineAGuest(final LauncherKind kind) throws IOException {
+        assertConfined(scripts(kind));
+    }
+
+    static void assertConfined(final Scripts scripts) throws IOException {
+        // As an interpreter whose prefix is the home directory, with the worker's files in it.
+        final Path home = Scripts.readable(scripts.code.getParent());
+        final Path worker = Scripts.readable(scripts.state.getParent());
+        Scripts.readable(Files.writeString(worker.resolve("worker.key"), "key"));
+        final Path bootstrap =
+                Scripts.readable(Files.writeString(worker.resolve("bootstrap"), "bootstrap\n"));
+        Files.setPosixFilePermissions(
+                Files.writeString(scripts.code.resolve("file"), "code\n"),
+                PosixFilePermissions.fromString("rw-rw-rw-"));
+        scripts.run("touch /tmp/other");
+        final String script =
+                """
+                exec 2>/dev/null
+                echo /proc/[0-9]* | wc -w
+                echo $PWD $(id -un) $HOSTNAME $(cat file "$WORKER/bootstrap") $(ls "$WORKER")
+                for path in file /new /dev/new /etc/passwd /tmp/new /dev/shm/new; do
+                  : >>$path && echo writes $path
+                done
+                ls -d /tmp/other /etc/shadow /sys/fs /run
+                echo $(grep -E 'CapPrm|NoNewPrivs' /proc/self/status) $(ls /proc/self/fd)
+                unshare --user true || echo no namespace
+                head -c 40M /dev/zero >/tmp/new || du -m /tmp/new | cut -f1
+                """;
+        assertEquals(
+                """
+                /var/task sandbox sandbox code bootstrap bootstrap
+                writes /tmp/new
+                writes /dev/shm/new
+                CapPrm: 0000000000000000 NoNewPrivs: 1 0 1 2 3
+                no namespace
+                32""",
+                Scripts.outputOf(
+                                scripts.start(
+                                        scripts.spec(
+                                                script,
+                                                Map.of("WORKER", worker.toString()),
+                                                home,
+                                                bootstrap)))
+                        .replaceFirst("^[34]\n", ""));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BUBBLEWRAP", "RUNC"})
+    void shouldNotRunAGuestAsRootOfTheHost(final LauncherKind kind) throws IOException {
+        final Guest guest = scripts(kind).start("echo up; sleep 102; :");
+        assertEquals("up", Scripts.nextLine(guest.output()));
+        assertFalse(
+                KernelFiles.isRoot(
+                        Path.of("/proc/" + Scripts.processesWith("up; sleep 102").get(0).pid())));
+        guest.kill();
+        Scripts.endOf(guest);
+    }
+}

@@ -1,0 +1,162 @@
+package io.berth.isolation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.berth.config.ProcessProperties;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Runs bash scripts as guests. */
+final class Scripts implements AutoCloseable {
+    static final int MEMORY_MB = 64;
+
+    /** Prints what the worker says on a connection to the Runtime API. */
+    static final String ASK_WORKER = "head -1 </dev/tcp/${AWS_LAMBDA_RUNTIME_API/://}";
+
+    final HostLauncher launcher;
+    final Path code;
+    final Path state;
+
+    Scripts(final IsolationSettings settings, final Path directory, final boolean useCgroups)
+            throws IOException {
+        code = readable(Files.createDirectories(directory.resolve("the code's place")));
+        state = directory.resolve("worker/sandboxes");
+        launcher = new HostLauncher(settings, state, useCgroups, System.err::println);
+    }
+
+    /** Skips the test where the host can't. */
+    static Scripts of(final LauncherKind kind, final Path directory) throws IOException {
+        assumeHostCan(kind);
+        return new Scripts(IsolationSettings.defaults().withKind(kind), directory, true);
+    }
+
+    static void assumeHostCan(final LauncherKind kind) {
+        if (kind != LauncherKind.PLAIN) {
+            assumePrograms(kind == LauncherKind.RUNC ? "runc" : "bwrap", "ip", "unshare");
+            try {
+                Programs.run(List.of("unshare", "-Urn", "ip", "link", "set", "lo", "up"), "");
+            } catch (final IOException refused) {
+                assumeTrue(false, "user namespaces are not allowed");
+            }
+        }
+    }
+
+    static void assumePrograms(final String... names) {
+        for (final String name : names) {
+            assumeTrue(Programs.find(name).isPresent(), name + " is not installed");
+        }
+    }
+
+    static Cgroup assumeCgroups() {
+        try {
+            return HostCgroups.REAL.find();
+        } catch (final IOException none) {
+            return org.junit.jupiter.api.Assumptions.abort(none.getMessage());
+        }
+    }
+
+    static IsolationSettings settings(final Map<String, String> values) {
+        final Properties file = new Properties();
+        file.putAll(values);
+        return IsolationSettings.of(new ProcessProperties(file, Map.of(), new Properties()));
+    }
+
+    static Path readable(final Path path) throws IOException {
+        return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    /** The command for a JVM. */
+    static List<String> java(
+            final String classPath, final Class<?> main, final String... arguments) {
+        return Programs.with(
+                List.of(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-XX:-UsePerfData",
+                        "-cp",
+                        classPath,
+                        main.getName()),
+                arguments);
+    }
+
+    static Consumer<Channel> saying(final String line) {
+        return channel -> channel.writeAndFlush(Unpooled.copiedBuffer(line + "\n", UTF_8));
+    }
+
+    GuestSpec spec(
+            final String script, final Map<String, String> environment, final Path... readOnly) {
+        return new GuestSpec(
+                List.of("bash", "-c", script), environment, code, List.of(readOnly), MEMORY_MB);
+    }
+
+    Guest start(final String script) throws IOException {
+        return start(spec(script, Map.of()));
+    }
+
+    Guest start(final GuestSpec spec) throws IOException {
+        return launcher.launch(spec, saying("worker"));
+    }
+
+    String run(final String script) throws IOException {
+        return outputOf(start(script));
+    }
+
+    static String outputOf(final Guest guest) throws IOException {
+        endOf(guest);
+        return new String(guest.output().readAllBytes(), UTF_8).strip();
+    }
+
+    static GuestEnd endOf(final Guest guest) {
+        return guest.end().copy().orTimeout(Programs.PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    static String nextLine(final InputStream output) throws IOException {
+        final StringBuilder line = new StringBuilder();
+        while (line.indexOf("\n") < 0) {
+            Programs.await("a line after '" + line + "'", () -> output.available() > 0);
+            line.append((char) output.read());
+        }
+        return line.toString().strip();
+    }
+
+    /** Of the processes that this one has started, directly or not. */
+    static List<ProcessHandle> processesWith(final String text) {
+        return ProcessHandle.current()
+                .descendants()
+                .filter(process -> process.info().commandLine().orElse("").contains(text))
+                .toList();
+    }
+
+    /** One that only waits to be reaped has no command. */
+    static void awaitGone(final List<ProcessHandle> processes) throws IOException {
+        Programs.await(
+                "the end of " + processes,
+                () ->
+                        processes.stream()
+                                .noneMatch(
+                                        process ->
+                                                process.isAlive()
+                                                        && process.info().command().isPresent()));
+    }
+
+    Path workspace() {
+        return KernelFiles.list(state).get(0);
+    }
+
+    @Override
+    public void close() {
+        launcher.close();
+    }
+}
