@@ -13,6 +13,8 @@
     <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId></dependency>
+    <!-- HTTP with many waiting connections on one thread, and with trailers. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>
 

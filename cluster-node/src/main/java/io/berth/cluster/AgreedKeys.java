@@ -1,6 +1,5 @@
 package io.berth.cluster;
 
-import io.berth.placement.ClientMessages.Placed;
 import io.berth.placement.PlacementHeart;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
@@ -60,12 +59,12 @@ final class AgreedKeys {
      * By the worker's session: while a key is rotated, two processes may have one name. Null: it
      * has not logged in.
      */
-    KeyFile.Entry of(final Placed placed) {
+    KeyFile.Entry of(final long workerId, final String workerName) {
         if (lastByName.isEmpty()) {
             return null;
         }
-        final long sessionId = heart.sessionOfWorker(placed.workerId);
-        return sessionId < 0 ? lastByName.get(placed.workerName) : bySession.get(sessionId);
+        final long sessionId = heart.sessionOfWorker(workerId);
+        return sessionId < 0 ? lastByName.get(workerName) : bySession.get(sessionId);
     }
 
     /** Before there is a new leader, workers know its key. */

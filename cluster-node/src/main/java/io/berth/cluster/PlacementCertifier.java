@@ -39,8 +39,7 @@ public final class PlacementCertifier {
      *     certificate is then all zeroes, which every worker refuses.
      */
     public long certify(final Placed placed) {
-        final KeyFile.Entry ofPair = agreed == null ? null : agreed.of(placed);
-        final KeyFile.Entry newest = ofPair == null ? keys.newest(placed.workerName) : ofPair;
+        final KeyFile.Entry newest = keyOf(placed.workerId, placed.workerName);
         if (newest == null) {
             Arrays.fill(mac, (byte) 0);
             return 0;
@@ -60,6 +59,12 @@ public final class PlacementCertifier {
                 placed.payloadLength,
                 mac);
         return newest.keyId();
+    }
+
+    /** Null: there is none for this worker. */
+    KeyFile.Entry keyOf(final long workerId, final String workerName) {
+        final KeyFile.Entry ofPair = agreed == null ? null : agreed.of(workerId, workerName);
+        return ofPair == null ? keys.newest(workerName) : ofPair;
     }
 
     /**

@@ -342,7 +342,7 @@ public final class PlacementClusteredService implements ClusteredService {
     public int doBackgroundWork(final long nowNs) {
         leadership.poll(nowNs, cluster.memberId());
         if (isStarted) {
-            window.poll(cluster.logPosition(), journal);
+            window.poll(cluster.logPosition(), journal, certifier);
         }
         if (heapUse.poll(nowNs)) {
             counters.set(ServiceCounters.Kind.ALLOCATED_BYTES, heapUse.allocatedBytes());

@@ -78,6 +78,11 @@ public final class CallJournal {
         return new OverviewMaker(core).make(totals, tallies);
     }
 
+    /** Workers and functions, by their names. */
+    public CellDirectory directory() {
+        return new CellDirectory(core);
+    }
+
     /**
      * @return its note if there is one; notes hold until the next entry.
      */

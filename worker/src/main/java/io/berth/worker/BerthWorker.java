@@ -5,16 +5,22 @@ import io.berth.metrics.MetricsServer;
 import io.berth.transport.SocketWaiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.KeyWatch;
+import io.berth.worker.control.WorkerControl;
+import io.berth.worker.control.WorkerRoute;
 import io.berth.worker.history.History;
 import io.berth.worker.history.HistoryDirectory;
 import io.berth.worker.history.HistoryException;
 import io.berth.worker.history.SourceKind;
+import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.HaltReason;
-import io.berth.worker.sandbox.FunctionLogs;
+import io.berth.worker.sandbox.HandlerOutput;
 import io.berth.worker.sandbox.SandboxHost;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BusySpinIdleStrategy;
@@ -72,6 +78,7 @@ public final class BerthWorker {
                                 context.httpAddress(),
                                 monitor,
                                 WorkerStartException::missingResource);
+                FunctionLogs logs = functionLogs(context, log);
                 KeyWatch ignored = KeyWatch.start(context.keys(), log)) {
             final WorkerAgent agent =
                     new WorkerAgent(
@@ -82,17 +89,19 @@ public final class BerthWorker {
                             log,
                             history,
                             driver.waiter()::wake,
-                            functionLogs(context, log));
+                            logs);
             monitor.watch(agent.counters());
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
-            exitCode =
-                    work(
-                            idleStrategy(context, agent, driver.waiter()),
-                            agent,
-                            log,
-                            new ProcessLog(out, process));
+            try (WorkerControl control = control(context, agent, logs, log)) {
+                exitCode =
+                        work(
+                                idleStrategy(context, agent, driver.waiter()),
+                                agent,
+                                log,
+                                new ProcessLog(out, process));
+            }
         } finally {
             ended = true;
             done.countDown();
@@ -103,16 +112,14 @@ public final class BerthWorker {
     /**
      * From here on what is printed goes to the logs of functions; the worker's own log has the
      * streams of before.
-     *
-     * @return null where functions have no logs of their own.
      */
     private static FunctionLogs functionLogs(final WorkerContext context, final ProcessLog log) {
+        final FunctionLogs logs = new FunctionLogs(context.functionLogDir());
         try {
-            final FunctionLogs logs = new FunctionLogs(context.functionLogDir());
-            final PrintStream stream = logs.stream();
+            logs.requireDirectory();
+            final PrintStream stream = HandlerOutput.stream(logs);
             System.setOut(stream);
             System.setErr(stream);
-            return logs;
         } catch (final IOException problem) {
             log.accept(
                     "what functions print stays in this log, without a bound:"
@@ -120,8 +127,21 @@ public final class BerthWorker {
                             + context.functionLogDir()
                             + " can't be written: "
                             + problem);
-            return null;
         }
+        return logs;
+    }
+
+    private static WorkerControl control(
+            final WorkerContext context,
+            final WorkerAgent agent,
+            final FunctionLogs logs,
+            final ProcessLog log) {
+        final Map<String, WorkerRoute> routes = new HashMap<>();
+        return new WorkerControl(
+                new InetSocketAddress(context.endpoint().host(), context.endpoint().port()),
+                agent.verifier()::key,
+                routes,
+                log);
     }
 
     private static History history(final WorkerContext context, final ProcessLog log) {

@@ -6,11 +6,11 @@ import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.Login;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.worker.history.History;
+import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.RegistrationState;
 import io.berth.worker.protocol.WorkerObserver;
 import io.berth.worker.protocol.WorkerProtocol;
-import io.berth.worker.sandbox.FunctionLogs;
 import io.berth.worker.sandbox.SandboxHost;
 import io.berth.worker.sandbox.StartProblem;
 import io.berth.worker.transport.BalancerAdapter;
@@ -58,6 +58,7 @@ public final class WorkerAgent implements Agent {
     private final SandboxHost sandboxes;
     private final Runnable waker;
     private final ClusterLink link;
+    private final KeyVerifier verifier;
     private final KeyIntroduction introduction;
     private final PayloadServer payloads;
     private final WorkerCounters counters;
@@ -107,7 +108,7 @@ public final class WorkerAgent implements Agent {
         final RepeatsLeftOut balancerLog = new RepeatsLeftOut(log);
         name = context.settings().name();
         transport = new WorkerTransport(clock, reason -> haltReason = reason, balancerLog::accept);
-        final KeyVerifier verifier = new KeyVerifier(context.keys(), name);
+        verifier = new KeyVerifier(context.keys(), name);
         final Login login = new Login(false, context::identity);
         final SecureRandom random = new SecureRandom();
         protocol =
@@ -241,6 +242,10 @@ public final class WorkerAgent implements Agent {
      */
     WorkerProtocol protocol() {
         return protocol;
+    }
+
+    KeyVerifier verifier() {
+        return verifier;
     }
 
     WorkerCounters counters() {

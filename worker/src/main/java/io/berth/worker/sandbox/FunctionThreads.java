@@ -1,5 +1,6 @@
 package io.berth.worker.sandbox;
 
+import io.berth.worker.logs.SandboxLog;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +18,7 @@ final class FunctionThreads extends ThreadGroup {
     private final HandlerSandbox sandbox;
     private final String functionName;
     private final Consumer<String> log;
-    private volatile FunctionLogs.Log output;
+    private volatile SandboxLog output;
 
     FunctionThreads(
             final HandlerSandbox sandbox, final String functionName, final Consumer<String> log) {
@@ -31,14 +32,14 @@ final class FunctionThreads extends ThreadGroup {
         return sandbox;
     }
 
-    void output(final FunctionLogs.Log newOutput) {
+    void output(final SandboxLog newOutput) {
         output = newOutput;
     }
 
     /**
      * @return where the function prints to, null: nowhere of its own.
      */
-    FunctionLogs.Log output() {
+    SandboxLog output() {
         return output;
     }
 

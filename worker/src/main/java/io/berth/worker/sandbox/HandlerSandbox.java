@@ -3,6 +3,9 @@ package io.berth.worker.sandbox;
 import io.berth.transport.AdaptiveSpin;
 import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
+import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.logs.LoggedCall;
+import io.berth.worker.logs.SandboxLog;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -85,8 +88,14 @@ final class HandlerSandbox implements Runnable {
     }
 
     void invoke(
-            final long token, final long invocationId, final long timeoutNs, final byte[] payload) {
-        next = new Invocation(token, invocationId, System.nanoTime() + timeoutNs, payload);
+            final long token,
+            final long placedId,
+            final long invocationId,
+            final long timeoutNs,
+            final byte[] payload) {
+        next =
+                new Invocation(
+                        token, placedId, invocationId, System.nanoTime() + timeoutNs, payload);
         LockSupport.unpark(thread);
     }
 
@@ -123,7 +132,7 @@ final class HandlerSandbox implements Runnable {
             live();
             return;
         }
-        try (FunctionLogs.Log output = logs.open(functionName, functionId)) {
+        try (SandboxLog output = logs.open(functionName, functionId)) {
             threads.output(output);
             live();
         }
@@ -251,6 +260,10 @@ final class HandlerSandbox implements Runnable {
         byte[] result;
         boolean returned;
         boolean outOfMemory = false;
+        final SandboxLog output = threads.output();
+        if (output != null) {
+            output.begin(invocation);
+        }
         try {
             result = handler.handle(invocation.payload, invocation);
             returned = true;
@@ -258,6 +271,9 @@ final class HandlerSandbox implements Runnable {
             result = errorText(problem);
             returned = false;
             outOfMemory = problem instanceof OutOfMemoryError;
+        }
+        if (output != null) {
+            output.end(invocation);
         }
         synchronized (this) {
             runningToken = 0;
@@ -333,21 +349,39 @@ final class HandlerSandbox implements Runnable {
     private record Ended(long token, byte[] error) {}
 
     /** An invocation, as the function sees it, which may keep it for longer than its run. */
-    private final class Invocation implements InvocationContext {
+    private final class Invocation implements InvocationContext, LoggedCall {
         private final long token;
+        private final long placedId;
         private final long invocationId;
         private final long deadlineNs;
         private final byte[] payload;
 
         Invocation(
                 final long token,
+                final long placedId,
                 final long invocationId,
                 final long deadlineNs,
                 final byte[] payload) {
             this.token = token;
+            this.placedId = placedId;
             this.invocationId = invocationId;
             this.deadlineNs = deadlineNs;
             this.payload = payload;
+        }
+
+        @Override
+        public long placedId() {
+            return placedId;
+        }
+
+        @Override
+        public String requestId() {
+            return Long.toString(invocationId);
+        }
+
+        @Override
+        public boolean wantsTail() {
+            return false;
         }
 
         @Override

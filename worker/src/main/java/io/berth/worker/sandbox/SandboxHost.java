@@ -6,6 +6,7 @@ import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.transport.AdaptiveSpin;
 import io.berth.wire.BookingMark;
 import io.berth.wire.SplitMix;
+import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.protocol.SandboxRuntime;
 import java.nio.file.Path;
@@ -177,7 +178,7 @@ public final class SandboxHost implements SandboxRuntime {
         if (handler != null) {
             final byte[] payload = new byte[run.bodyLength()];
             run.getBody(payload, 0, payload.length);
-            handler.invoke(run.token(), idOf(run), run.timeoutNs(), payload);
+            handler.invoke(run.token(), run.invocationId(), idOf(run), run.timeoutNs(), payload);
             hasHandedOver = true;
         } else if (synthetic.holds(sandboxId)) {
             synthetic.run(run);

@@ -13,9 +13,12 @@ import org.agrona.collections.Long2ObjectHashMap;
 public final class KeyVerifier implements PlacementVerifier {
     private final KeyFile keys;
     private final String workerName;
-    private final Long2ObjectHashMap<Agreed> agreed = new Long2ObjectHashMap<>();
+
     private final PlacementMac mac = new PlacementMac();
     private final byte[] certificate = new byte[PlacementMac.MAC_LENGTH];
+
+    /** Replaced, never changed. */
+    private volatile Long2ObjectHashMap<Agreed> agreed = new Long2ObjectHashMap<>();
 
     private record Agreed(PublicKey own, PublicKey node, byte[] key) {}
 
@@ -29,23 +32,30 @@ public final class KeyVerifier implements PlacementVerifier {
      * with an earlier pair of this worker stays: placements under way have it.
      */
     void agree(final Identity own, final List<PublicKey> nodes) {
-        agreed.values().removeIf(known -> !nodes.contains(known.node));
+        final Long2ObjectHashMap<Agreed> next = new Long2ObjectHashMap<>(agreed);
+        next.values().removeIf(known -> !nodes.contains(known.node));
         for (final PublicKey node : nodes) {
-            if (agreed.values().stream()
+            if (next.values().stream()
                     .noneMatch(
                             known ->
                                     known.node.equals(node) && known.own.equals(own.publicKey()))) {
                 final KeyFile.Entry key = own.agree(node, workerName);
-                agreed.put(key.keyId(), new Agreed(own.publicKey(), node, key.key()));
+                next.put(key.keyId(), new Agreed(own.publicKey(), node, key.key()));
             }
         }
+        agreed = next;
+    }
+
+    /** From any thread. Null: this worker has no such key. */
+    public byte[] key(final long keyId) {
+        final Agreed ofPair = agreed.get(keyId);
+        return ofPair == null ? keys.key(workerName, keyId) : ofPair.key;
     }
 
     @Override
     public boolean verify(final RunDecoder run) {
         run.getMac(certificate, 0, certificate.length);
-        final Agreed ofPair = agreed.get(run.keyId());
-        final byte[] key = ofPair == null ? keys.key(workerName, run.keyId()) : ofPair.key;
+        final byte[] key = key(run.keyId());
         return key != null
                 && mac.verify(
                         key,

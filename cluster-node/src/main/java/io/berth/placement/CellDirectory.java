@@ -1,0 +1,40 @@
+package io.berth.placement;
+
+import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.WorkerTable;
+import io.berth.schemas.protocol.WorkerState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Copies out of the state what a node needs to ask its workers. Between two entries. */
+public final class CellDirectory {
+    private final PlacementState state;
+
+    /**
+     * A worker that the log knows.
+     *
+     * @param endpoint {@code host:port}.
+     */
+    public record Worker(long id, String name, String endpoint, WorkerState state) {}
+
+    CellDirectory(final PlacementCore core) {
+        state = core.state;
+    }
+
+    /** Also those that are dead, until they are forgotten. */
+    public List<Worker> workers() {
+        final WorkerTable table = state.workers;
+        final List<Worker> workers = new ArrayList<>();
+        for (int worker = 0; worker < table.highWater(); worker++) {
+            if (table.isLive(worker)) {
+                workers.add(
+                        new Worker(
+                                state.workerId(worker),
+                                table.get(worker, WorkerTable.NAME),
+                                table.get(worker, WorkerTable.ENDPOINT),
+                                WorkerState.get((short) table.get(worker, WorkerTable.STATE))));
+            }
+        }
+        return workers;
+    }
+}

@@ -1,0 +1,37 @@
+package io.berth.wire;
+
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Random texts that count once, so that an overheard request is of no use. Any thread. */
+public final class Challenges {
+    private static final int BYTES = 32;
+    private static final int MOST_OPEN = 4_096;
+    private static final long VALID_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private final SecureRandom random = new SecureRandom();
+
+    /** Deadlines by challenge, the oldest first. */
+    private final Map<String, Long> open = new LinkedHashMap<>();
+
+    /** A new one, of 64 hex digits. */
+    public synchronized String issue() {
+        if (open.size() == MOST_OPEN) {
+            open.remove(open.keySet().iterator().next());
+        }
+        final byte[] bytes = new byte[BYTES];
+        random.nextBytes(bytes);
+        final String challenge = HexFormat.of().formatHex(bytes);
+        open.put(challenge, System.nanoTime() + VALID_NS);
+        return challenge;
+    }
+
+    /** Whether it was issued a moment ago, and is used for the first time. */
+    public synchronized boolean redeem(final String challenge) {
+        final Long deadlineNs = open.remove(challenge);
+        return deadlineNs != null && System.nanoTime() - deadlineNs < 0;
+    }
+}

@@ -1,0 +1,157 @@
+package io.berth.worker.control;
+
+import io.berth.wire.Challenges;
+import io.berth.wire.NodeProof;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpChunkedInput;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.stream.ChunkedStream;
+import java.io.ByteArrayInputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+
+/** One connection, with one question at a time: GET gives a challenge, POST asks a route. */
+final class ControlHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
+    /** To read an answer and to prove the next question. */
+    private static final long PATIENCE_S = 60;
+
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    private final Challenges challenges;
+    private final LongFunction<byte[]> keys;
+    private final Map<String, WorkerRoute> routes;
+    private CompletableFuture<byte[]> awaited;
+    private Future<?> deadline;
+
+    ControlHandler(
+            final Challenges challenges,
+            final LongFunction<byte[]> keys,
+            final Map<String, WorkerRoute> routes) {
+        this.challenges = challenges;
+        this.keys = keys;
+        this.routes = routes;
+    }
+
+    @Override
+    public void handlerAdded(final ChannelHandlerContext context) {
+        setDeadline(context);
+    }
+
+    private void setDeadline(final ChannelHandlerContext context) {
+        deadline = context.executor().schedule(() -> context.close(), PATIENCE_S, TimeUnit.SECONDS);
+    }
+
+    @Override
+    protected void channelRead0(
+            final ChannelHandlerContext context, final FullHttpRequest request) {
+        final byte[] question = ByteBufUtil.getBytes(request.content());
+        if (request.decoderResult().isFailure()
+                || awaited != null
+                || !context.channel().isWritable()) {
+            context.close();
+        } else if (HttpMethod.GET.equals(request.method())) {
+            tell(context, HttpResponseStatus.OK, NodeProof.CHALLENGE, challenges.issue());
+        } else if (!isOfNode(request, question)) {
+            refuse(context, HttpResponseStatus.FORBIDDEN, "it does not know the key of this node");
+        } else if (!routes.containsKey(request.uri())) {
+            refuse(context, HttpResponseStatus.NOT_FOUND, "its version does not know this request");
+        } else {
+            deadline.cancel(false);
+            awaited = ask(routes.get(request.uri()), question);
+            awaited.whenCompleteAsync(
+                    (answer, problem) -> answer(context, answer, problem), context.executor());
+        }
+    }
+
+    private boolean isOfNode(final FullHttpRequest request, final byte[] question) {
+        final String challenge = request.headers().get(NodeProof.CHALLENGE, "");
+        final String keyId = request.headers().get(NodeProof.KEY_ID, "");
+        final byte[] key = keyId.matches("\\d{1,10}") ? keys.apply(Long.parseLong(keyId)) : null;
+        return key != null
+                && challenges.redeem(challenge)
+                && MessageDigest.isEqual(
+                        NodeProof.of(key, challenge, request.uri(), question)
+                                .getBytes(StandardCharsets.UTF_8),
+                        request.headers()
+                                .get(NodeProof.PROOF, "")
+                                .getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static CompletableFuture<byte[]> ask(final WorkerRoute route, final byte[] question) {
+        try {
+            return route.answer(question);
+        } catch (final RuntimeException problem) {
+            return CompletableFuture.failedFuture(problem);
+        }
+    }
+
+    private void answer(
+            final ChannelHandlerContext context, final byte[] answer, final Throwable problem) {
+        awaited = null;
+        if (!context.channel().isActive()) {
+            return;
+        }
+        setDeadline(context);
+        if (problem != null) {
+            final Throwable cause =
+                    problem instanceof CompletionException ? problem.getCause() : problem;
+            refuse(context, HttpResponseStatus.CONFLICT, String.valueOf(cause.getMessage()));
+            return;
+        }
+        final HttpResponse head =
+                new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+        HttpUtil.setContentLength(head, answer.length);
+        context.write(head);
+        // In parts, or each slow reader would have a copy of the whole.
+        context.writeAndFlush(
+                new HttpChunkedInput(
+                        new ChunkedStream(new ByteArrayInputStream(answer), CHUNK_BYTES)));
+    }
+
+    private static void refuse(
+            final ChannelHandlerContext context,
+            final HttpResponseStatus status,
+            final String reason) {
+        tell(context, status, NodeProof.REASON, URLEncoder.encode(reason, StandardCharsets.UTF_8));
+    }
+
+    private static void tell(
+            final ChannelHandlerContext context,
+            final HttpResponseStatus status,
+            final String header,
+            final String value) {
+        final HttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status);
+        response.headers().set(header, value);
+        HttpUtil.setContentLength(response, 0);
+        context.writeAndFlush(response);
+    }
+
+    @Override
+    public void channelInactive(final ChannelHandlerContext context) {
+        deadline.cancel(false);
+        if (awaited != null) {
+            awaited.cancel(false);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable problem) {
+        context.close();
+    }
+}

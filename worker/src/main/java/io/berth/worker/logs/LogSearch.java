@@ -1,0 +1,83 @@
+package io.berth.worker.logs;
+
+import io.berth.logs.LogLine;
+import io.berth.logs.NewestLines;
+import io.berth.logs.WorkerLogQuery;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import org.agrona.CloseHelper;
+
+/** Answers one query. It reads files from their end, and no further than it must. */
+public final class LogSearch {
+    private final FunctionLogs logs;
+    private final String worker;
+    private final WorkerLogQuery query;
+    private final LineFormat format = new LineFormat();
+    private final long untilMs;
+
+    private LogSearch(final FunctionLogs logs, final String worker, final WorkerLogQuery query) {
+        this.logs = logs;
+        this.worker = worker;
+        this.query = query;
+        untilMs = logs.clock().seal();
+    }
+
+    /** Blocks while it reads. */
+    public static WorkerLogQuery.Answer answer(
+            final FunctionLogs logs, final String worker, final WorkerLogQuery query)
+            throws IOException {
+        logs.requireDirectory();
+        query.functions().forEach(logs::tellLeftOut);
+        final LogSearch search = new LogSearch(logs, worker, query);
+        final NewestLines newest = new NewestLines(query.lines());
+        for (final Map.Entry<String, Long> function : query.functions().entrySet()) {
+            final List<LinesBackwards> files = logs.read(function.getKey(), function.getValue());
+            try {
+                newest.add(List.copyOf(search.find(function.getKey(), files)), false);
+            } finally {
+                CloseHelper.quietCloseAll(files);
+            }
+        }
+        return new WorkerLogQuery.Answer(newest.lines(), newest.isCut(), search.untilMs);
+    }
+
+    /** One line more than an answer takes, which shows that it is cut. */
+    private Deque<LogLine> find(final String function, final List<LinesBackwards> files)
+            throws IOException {
+        final Deque<LogLine> found = new ArrayDeque<>();
+        long chars = 0;
+        for (final LinesBackwards file : files) {
+            for (String text = file.next(); text != null; text = file.next()) {
+                final LogLine line = format.parse(worker, function, text);
+                if (line == null) {
+                    continue;
+                }
+                if (line.timeMs() <= query.afterMs()
+                        || found.size() > query.lines()
+                        || chars > NewestLines.MOST_CHARS) {
+                    return found;
+                }
+                if (isDue(line) && isOfCall(line)) {
+                    found.addFirst(line);
+                    chars += line.text().length();
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Lines of a clock that was set back since are told to who asks for all. */
+    private boolean isDue(final LogLine line) {
+        return line.timeMs() <= untilMs
+                || query.afterMs() == 0 && line.timeMs() > logs.clock().nowMs();
+    }
+
+    private boolean isOfCall(final LogLine line) {
+        return query.call().isEmpty()
+                || query.call().equals(line.invocationId())
+                || query.call().equalsIgnoreCase(line.requestId());
+    }
+}

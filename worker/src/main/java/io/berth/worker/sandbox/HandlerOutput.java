@@ -1,0 +1,39 @@
+package io.berth.worker.sandbox;
+
+import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.logs.SandboxLog;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+
+/** Writes to the log of the handler whose thread prints. */
+public final class HandlerOutput extends OutputStream {
+    /** Of threads that are no function's alone: of a shared pool, or virtual. */
+    private final SandboxLog shared;
+
+    private HandlerOutput(final FunctionLogs logs) {
+        shared = logs.open("shared-threads", 0);
+    }
+
+    /** For {@link System#setOut} and {@link System#setErr}. */
+    public static PrintStream stream(final FunctionLogs logs) {
+        return new PrintStream(new HandlerOutput(logs), true, StandardCharsets.UTF_8) {
+            @Override
+            public void close() {
+                flush(); // one function must not silence the others
+            }
+        };
+    }
+
+    @Override
+    public void write(final int oneByte) {
+        write(new byte[] {(byte) oneByte}, 0, 1);
+    }
+
+    @Override
+    public void write(final byte[] bytes, final int offset, final int count) {
+        final FunctionThreads owner = FunctionThreads.of(Thread.currentThread());
+        final SandboxLog log = owner == null || owner.output() == null ? shared : owner.output();
+        log.write(bytes, offset, count);
+    }
+}
