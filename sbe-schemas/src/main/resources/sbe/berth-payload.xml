@@ -39,6 +39,22 @@
       <validValue name="RECEIVING" description="payload incomplete">1</validValue>
       <validValue name="RUNNING" description="begun">2</validValue>
     </enum>
+    <composite name="varMessage" description="A whole message of this schema with its header">
+      <type name="length" primitiveType="uint32" maxValue="66048"/>
+      <type name="varData" primitiveType="uint8" length="0"/>
+    </composite>
+    <composite name="varChunk" description="Opaque bytes, at most 16,384">
+      <type name="length" primitiveType="uint16" maxValue="16384"/>
+      <type name="varData" primitiveType="uint8" length="0"/>
+    </composite>
+    <composite name="varAttribute" description="Text, at most 4,096 bytes">
+      <type name="length" primitiveType="uint16" maxValue="4096"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <enum name="BooleanType" encodingType="uint8" description="Yes or no">
+      <validValue name="FALSE" description="no">0</validValue>
+      <validValue name="TRUE" description="yes">1</validValue>
+    </enum>
   </types>
 
   <sbe:message name="Run" id="1" description="A placement as the balancer made it, with its payload">
@@ -98,5 +114,54 @@
     <field name="lastRun" id="4" type="uint64" description="last run number that began; 0: none"/>
     <field name="requestSlot" id="5" type="uint16" description="request slot of the client, from 0"/>
     <field name="reason" id="6" type="RefuseReason" description="why"/>
+  </sbe:message>
+  <sbe:message name="OpenRun" id="260" sinceVersion="2" description="A Run with attributes, or whose payload follows in chunks">
+    <field name="identityHigh" id="1" type="uint64" description="names a request that its maker may repeat; 0 with identityLow 0: none"/>
+    <field name="identityLow" id="2" type="uint64" description="its other half"/>
+    <field name="payloadId" id="3" type="uint64" description="of one client id, the same for the same bytes under any placement"/>
+    <field name="transferLength" id="4" type="uint32" description="bytes of the payload that follows; 0: it is the body of the Run"/>
+    <field name="attempt" id="5" type="int32" description="at the request with this identity, from 1"/>
+    <field name="wantsLogTail" id="6" type="BooleanType" description="the result is to bring the end of the log"/>
+    <field name="wantsStream" id="7" type="BooleanType" description="the caller reads the result as it comes"/>
+    <data name="run" id="8" type="varMessage" description="the Run"/>
+    <data name="requestId" id="9" type="varAttribute" description="at most 128 bytes; empty: none"/>
+    <data name="invokedArn" id="10" type="varAttribute" description="at most 512 bytes; empty: none"/>
+    <data name="traceId" id="11" type="varAttribute" description="at most 1,024 bytes; empty: none"/>
+    <data name="clientContext" id="12" type="varAttribute" description="empty: none"/>
+  </sbe:message>
+  <sbe:message name="PayloadWanted" id="261" sinceVersion="2" description="Answers an OpenRun whose payload is not whole yet">
+    <field name="transferId" id="1" type="uint64" description="random, chosen by the worker; who knows it may take part"/>
+    <field name="token" id="2" type="uint64" description="fencing token"/>
+    <field name="sequence" id="3" type="uint64" description="as in Run"/>
+    <field name="received" id="4" type="uint32" description="bytes that the worker has"/>
+    <field name="upTo" id="5" type="uint32" description="bytes that may have been sent in all"/>
+    <field name="requestSlot" id="6" type="uint16" description="request slot of the client, from 0"/>
+  </sbe:message>
+  <sbe:message name="ResultOffer" id="262" sinceVersion="2" description="The result of a run is to be fetched in chunks">
+    <field name="transferId" id="1" type="uint64" description="random, chosen by the worker; who knows it may take part"/>
+    <field name="token" id="2" type="uint64" description="fencing token"/>
+    <field name="sequence" id="3" type="uint64" description="as in Run"/>
+    <field name="wholeLength" id="4" type="uint32" description="bytes; 0 for a caller that wants a stream"/>
+    <field name="requestSlot" id="5" type="uint16" description="request slot of the client, from 0"/>
+    <data name="contentType" id="6" type="varAttribute" description="empty: none"/>
+  </sbe:message>
+  <sbe:message name="Chunk" id="263" sinceVersion="2" description="Bytes of a transfer, either way; an empty one asks for a Credit">
+    <field name="transferId" id="1" type="uint64" description="random, chosen by the worker; who knows it may take part"/>
+    <field name="position" id="2" type="uint32" description="bytes before these"/>
+    <field name="checksum" id="3" type="uint32" description="CRC-32C of the body, exclusive-or position"/>
+    <data name="body" id="4" type="varChunk" description="the bytes"/>
+  </sbe:message>
+  <sbe:message name="Credit" id="264" sinceVersion="2" description="What the receiver of a transfer has, and has room for">
+    <field name="transferId" id="1" type="uint64" description="random, chosen by the worker; who knows it may take part"/>
+    <field name="received" id="2" type="uint32" description="bytes without a gap"/>
+    <field name="upTo" id="3" type="uint32" description="bytes that may have been sent in all"/>
+    <field name="hasGap" id="4" type="BooleanType" description="a chunk is missing: go on from received"/>
+  </sbe:message>
+  <sbe:message name="CloseRun" id="265" sinceVersion="2" description="A Result with attributes, or after chunks">
+    <field name="transferLength" id="1" type="uint32" description="bytes that the caller must have got in chunks"/>
+    <data name="result" id="2" type="varMessage" description="the Result"/>
+    <data name="contentType" id="3" type="varAttribute" description="empty: none"/>
+    <data name="errorType" id="4" type="varAttribute" description="empty: none"/>
+    <data name="logTail" id="5" type="varChunk" description="at most 4,096 bytes"/>
   </sbe:message>
 </sbe:messageSchema>

@@ -4,8 +4,12 @@ import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.client.protocol.Rejection;
 import io.berth.config.JdkAccess;
 import io.berth.transport.AdaptiveSpin;
+import io.berth.wire.PayloadLimits;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -17,7 +21,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.collections.Object2IntHashMap;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Calls functions from any thread. One thread of its own does the work, down to the sockets;
@@ -90,19 +93,87 @@ public final class BerthClient implements AutoCloseable {
      * Calls a function.
      *
      * @param function {@code tenant/function}.
-     * @param payload at most 65,536 bytes; must not change until the future is complete.
+     * @param payload at most 6,291,556 bytes, or the cell's limit; must not change until the future
+     *     is complete.
      */
     public InvocationFuture invoke(
             final String function, final byte[] payload, final InvokeOptions options) {
+        return invoke(function, PayloadSource.of(payload), options);
+    }
+
+    /**
+     * Calls a function with a payload from a file, a stream or a buffer: see {@link
+     * PayloadSource#of(java.nio.file.Path)}.
+     */
+    public InvocationFuture invoke(
+            final String function, final PayloadSource payload, final InvokeOptions options) {
+        return start(new PendingCall(this, function, payload, options), payload.payloadLength());
+    }
+
+    /**
+     * Calls a function with a payload that leaves while this thread reads it. Returns when it is
+     * read, or the call has ended.
+     *
+     * @param length bytes to read.
+     * @throws IOException if the stream fails or ends before; the call then does not run.
+     */
+    public InvocationFuture invoke(
+            final String function,
+            final InputStream in,
+            final long length,
+            final InvokeOptions options)
+            throws IOException {
+        if (length < 0) {
+            throw new IllegalArgumentException("length must be 0 or more, not " + length);
+        }
+        final ArrayPayload payload =
+                new ArrayPayload(length > MAX_PAYLOAD ? NOTHING : new byte[(int) length], 0);
+        while (length <= PayloadLimits.INLINE && !payload.isFull()) {
+            payload.readFrom(in);
+        }
+        final PendingCall call = start(new PendingCall(this, function, payload, options), length);
+        try {
+            while (!payload.isFull() && !call.isDone()) {
+                payload.readFrom(in);
+                client.wake();
+            }
+        } finally {
+            if (!payload.isFull()) {
+                call.requestCancel();
+            }
+        }
+        return call;
+    }
+
+    /**
+     * Calls a function and reads its result as it comes, up to 200 MiB. The deadline is for all of
+     * it.
+     */
+    public ResultStream stream(
+            final String function, final byte[] payload, final InvokeOptions options) {
+        return stream(function, PayloadSource.of(payload), options);
+    }
+
+    /** The same with a payload from a file, a stream or a buffer. */
+    public ResultStream stream(
+            final String function, final PayloadSource payload, final InvokeOptions options) {
+        final PendingCall call = new PendingCall(this, function, payload, options);
+        call.stream = new ResultStream(call, client::wake);
+        return start(call, payload.payloadLength()).stream;
+    }
+
+    private PendingCall start(final PendingCall call, final long length) {
+        final String function = call.function;
         final int slash = function.indexOf('/');
         if (slash < 1 || slash == function.length() - 1) {
             throw new IllegalArgumentException(
                     "function must be <tenant>/<function>, not '" + function + "'");
         }
-        if (payload.length > MAX_PAYLOAD) {
-            return refused(function, options, EndReason.PAYLOAD_TOO_LARGE);
+        if (length > MAX_PAYLOAD) {
+            final Rejection rejection = new Rejection().tooLarge(length, MAX_PAYLOAD);
+            call.complete(InvocationResult.notRun(function, rejection.reason(), rejection));
+            return call;
         }
-        final PendingCall call = new PendingCall(this, function, payload, options);
         entering.incrementAndGet();
         try {
             if (closing) {
@@ -198,7 +269,7 @@ public final class BerthClient implements AutoCloseable {
             return;
         }
         try {
-            call.options.applyTo(request.reset());
+            call.options.applyTo(request.reset().wantsStream(call.stream != null));
             request.functionHandle(handleOf(call.function)).intendedStartNs(call.startedNs);
             final long callId = client.invoke(request, call);
             call.callId = callId;
@@ -234,13 +305,6 @@ public final class BerthClient implements AutoCloseable {
         }
     }
 
-    private PendingCall refused(
-            final String function, final InvokeOptions options, final EndReason reason) {
-        final PendingCall call = new PendingCall(this, function, NOTHING, options);
-        call.end(reason);
-        return call;
-    }
-
     private static final class Listener implements CallListener {
         @Override
         public void onCallEnded(final CallOutcome outcome) {
@@ -248,6 +312,27 @@ public final class BerthClient implements AutoCloseable {
             call.invocationId(outcome.invocationId());
             call.complete(InvocationResult.of(outcome, call.function));
             clearInterrupt();
+        }
+
+        @Override
+        public void onResultBegins(
+                final PayloadSource attachment, final String contentType, final int version) {
+            ((PendingCall) attachment).stream.begin(contentType, version);
+        }
+
+        @Override
+        public void onResultPart(
+                final PayloadSource attachment,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
+            ((PendingCall) attachment).stream.add(buffer, offset, length);
+            clearInterrupt();
+        }
+
+        @Override
+        public int resultUnread(final PayloadSource attachment) {
+            return ((PendingCall) attachment).stream.available();
         }
 
         @Override
@@ -261,7 +346,7 @@ public final class BerthClient implements AutoCloseable {
     private static final class PendingCall extends InvocationFuture implements PayloadSource {
         private final BerthClient owner;
         private final String function;
-        private final UnsafeBuffer payload;
+        private final PayloadSource payload;
         private final InvokeOptions options;
         private final long startedNs;
         private volatile boolean cancelAsked;
@@ -269,14 +354,17 @@ public final class BerthClient implements AutoCloseable {
         /** Only the client's thread touches it. */
         private long callId;
 
+        /** Set before the call is handed over; null: its result comes whole. */
+        private ResultStream stream;
+
         PendingCall(
                 final BerthClient owner,
                 final String function,
-                final byte[] payload,
+                final PayloadSource payload,
                 final InvokeOptions options) {
             this.owner = owner;
             this.function = function;
-            this.payload = new UnsafeBuffer(payload);
+            this.payload = payload;
             this.options = options;
             startedNs =
                     options.intendedStartNs() == InvokeRequest.NOT_SCHEDULED
@@ -291,7 +379,7 @@ public final class BerthClient implements AutoCloseable {
         }
 
         void end(final EndReason reason) {
-            complete(InvocationResult.notRun(function, reason));
+            complete(InvocationResult.notRun(function, reason, new Rejection()));
         }
 
         @Override
@@ -341,17 +429,22 @@ public final class BerthClient implements AutoCloseable {
 
         @Override
         public DirectBuffer payloadBuffer() {
-            return payload;
+            return payload.payloadBuffer();
         }
 
         @Override
         public int payloadOffset() {
-            return 0;
+            return payload.payloadOffset();
         }
 
         @Override
         public int payloadLength() {
-            return payload.capacity();
+            return payload.payloadLength();
+        }
+
+        @Override
+        public int payloadAvailable() {
+            return payload.payloadAvailable();
         }
     }
 }

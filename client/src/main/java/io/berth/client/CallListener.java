@@ -2,6 +2,7 @@ package io.berth.client;
 
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.Placement;
+import org.agrona.DirectBuffer;
 
 /** Told of the end of each call, exactly once, on the client's thread. */
 @FunctionalInterface
@@ -29,4 +30,31 @@ public interface CallListener {
      * @param placement valid during the callback only.
      */
     default void onPayloadLeaves(final PayloadSource attachment, final Placement placement) {}
+
+    /**
+     * The result of a call that wants a stream begins; once, before its parts.
+     *
+     * @param contentType as the function has named it, empty: it has not.
+     * @param version the published version that runs; 0: $LATEST.
+     */
+    default void onResultBegins(
+            final PayloadSource attachment, final String contentType, final int version) {}
+
+    /**
+     * Its next bytes, valid during the callback only. They were all only if the call ends RAN
+     * without a reason. A callback that throws has lost its part.
+     */
+    default void onResultPart(
+            final PayloadSource attachment,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {}
+
+    /**
+     * How many bytes of those parts still wait for their reader. At 256 KiB no more come, and the
+     * function is held back. Asked in each turn while that is near.
+     */
+    default int resultUnread(final PayloadSource attachment) {
+        return 0;
+    }
 }

@@ -6,6 +6,7 @@ import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.EndText;
 import io.berth.client.protocol.Rejection;
 import io.berth.schemas.protocol.PlacementKind;
+import io.berth.wire.ResultAttributes;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
@@ -31,6 +32,8 @@ import java.util.concurrent.TimeUnit;
  * @param limitCurrent with NOT_RUN for a limit: what was in use.
  * @param limitAllowed with NOT_RUN for a limit: the limit.
  * @param message all of this in one line, as people read it.
+ * @param attributes of the result, if the call had attributes or was read as a stream.
+ * @param version the published version that was called; 0: $LATEST.
  */
 public record InvocationResult(
         ClientEnd end,
@@ -48,22 +51,57 @@ public record InvocationResult(
         long limitOwnerId,
         long limitCurrent,
         long limitAllowed,
-        String message) {
+        String message,
+        ResultAttributes attributes,
+        int version) {
     private static final byte[] EMPTY = new byte[0];
+
+    /** Without attributes, of $LATEST. */
+    public InvocationResult(
+            final ClientEnd end,
+            final EndReason reason,
+            final byte[] payload,
+            final PlacementKind placementKind,
+            final long workerId,
+            final long invocationId,
+            final int attempts,
+            final long retryAfterNs,
+            final long placementLatencyNs,
+            final long totalNs,
+            final long runNs,
+            final EndReason cause,
+            final long limitOwnerId,
+            final long limitCurrent,
+            final long limitAllowed,
+            final String message) {
+        this(
+                end,
+                reason,
+                payload,
+                placementKind,
+                workerId,
+                invocationId,
+                attempts,
+                retryAfterNs,
+                placementLatencyNs,
+                totalNs,
+                runNs,
+                cause,
+                limitOwnerId,
+                limitCurrent,
+                limitAllowed,
+                message,
+                ResultAttributes.NONE,
+                0);
+    }
 
     static InvocationResult of(final CallOutcome outcome, final String function) {
         final Rejection rejection = outcome.rejection();
-        final byte[] payload;
-        if (outcome.result() == null || outcome.resultLength() == 0) {
-            payload = EMPTY;
-        } else {
-            payload = new byte[outcome.resultLength()];
-            outcome.result().getBytes(outcome.resultOffset(), payload);
-        }
+
         return new InvocationResult(
                 outcome.end(),
                 outcome.reason(),
-                payload,
+                outcome.resultBytes(),
                 outcome.kind(),
                 outcome.workerId(),
                 outcome.invocationId(),
@@ -78,7 +116,9 @@ public record InvocationResult(
                 rejection.limitOwnerId(),
                 rejection.limitCurrent(),
                 rejection.limitAllowed(),
-                outcome.text(function));
+                outcome.text(function),
+                outcome.attributes(),
+                outcome.version());
     }
 
     /** A call that ends here between two requests waited for what the last one was rejected for. */
@@ -89,7 +129,8 @@ public record InvocationResult(
         return reason == EndReason.DEADLINE ? rejection.reason() : EndReason.NONE;
     }
 
-    static InvocationResult notRun(final String function, final EndReason reason) {
+    static InvocationResult notRun(
+            final String function, final EndReason reason, final Rejection rejection) {
         return new InvocationResult(
                 ClientEnd.NOT_RUN,
                 reason,
@@ -104,9 +145,9 @@ public record InvocationResult(
                 0,
                 EndReason.NONE,
                 0,
-                0,
-                0,
-                EndText.of(ClientEnd.NOT_RUN, reason, function, new Rejection()));
+                rejection.limitCurrent(),
+                rejection.limitAllowed(),
+                EndText.of(ClientEnd.NOT_RUN, reason, function, rejection));
     }
 
     /**

@@ -13,6 +13,7 @@ import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.ClusterLinkHandler;
 import io.berth.client.transport.PayloadConnections;
 import io.berth.client.transport.RunPublisher;
+import io.berth.client.transport.StreamPair;
 import io.berth.config.JdkAccess;
 import io.berth.wire.Qualifier;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,8 @@ public final class InvokeClient implements AutoCloseable {
     private final Aeron aeron;
     private final ClusterLink link;
     private final PayloadConnections connections;
+    private final PayloadConnections bulk;
+    private final GuardedListener listener;
     private final RunPublisher runs;
     private final ClientProtocol protocol;
     private final SilenceWatch silence;
@@ -58,13 +61,13 @@ public final class InvokeClient implements AutoCloseable {
     /** Something lies with the driver that it has not been told of. */
     private boolean hasOffered;
 
-    private long listenerErrors;
     private boolean working;
     private boolean closeAsked;
     private boolean closed;
 
     private InvokeClient(final InvokeClientContext context) {
         ctx = context.clone().conclude();
+        listener = new GuardedListener(ctx.listener(), ctx.errorHandler());
         nowNs = clock.nanoTime();
         silence = new SilenceWatch(silenceLimitNs());
         protocol = new ClientProtocol(ctx.settings(), new Output(), ctx.entropy());
@@ -81,13 +84,8 @@ public final class InvokeClient implements AutoCloseable {
                                     .credentialsSupplier(ctx.credentialsSupplier())
                                     .errorHandler(ctx.errorHandler()),
                             new LinkHandler());
-            connections =
-                    new PayloadConnections(
-                            aeron,
-                            (buffer, offset, length, header) ->
-                                    protocol.onWorkerMessage(nowNs, buffer, offset, length),
-                            ctx.maxWorkerConnections(),
-                            ctx.workerIdleCloseNs());
+            connections = connections(StreamPair.SMALL);
+            bulk = connections(StreamPair.BULK);
             runs = new RunPublisher(connections::offer);
         } catch (final RuntimeException ex) {
             driver.close();
@@ -102,6 +100,16 @@ public final class InvokeClient implements AutoCloseable {
     public static InvokeClient connect(final InvokeClientContext context) {
         JdkAccess.require();
         return new InvokeClient(context);
+    }
+
+    private PayloadConnections connections(final StreamPair pair) {
+        return new PayloadConnections(
+                aeron,
+                pair,
+                (buffer, offset, length, header) ->
+                        protocol.onWorkerMessage(nowNs, buffer, offset, length),
+                ctx.maxWorkerConnections(),
+                ctx.workerIdleCloseNs());
     }
 
     private ClientDriver driver() {
@@ -256,7 +264,7 @@ public final class InvokeClient implements AutoCloseable {
         final int driversWork = driver.runDriver();
         nowNs = clock.nanoTime();
         final int work = driversWork + link.poll(nowNs);
-        return aeron.isClosed() ? work : work + connections.poll(nowNs);
+        return aeron.isClosed() ? work : work + connections.poll(nowNs) + bulk.poll(nowNs);
     }
 
     /**
@@ -318,14 +326,14 @@ public final class InvokeClient implements AutoCloseable {
      * @return messages from balancer or workers that were dropped because they were not sound.
      */
     public long malformed() {
-        return link.malformed() + protocol.malformed() + connections.tooLong();
+        return link.malformed() + protocol.malformed() + connections.tooLong() + bulk.tooLong();
     }
 
     /**
      * @return exceptions thrown by the listener.
      */
     public long listenerErrors() {
-        return listenerErrors;
+        return listener.errors();
     }
 
     /**
@@ -373,7 +381,7 @@ public final class InvokeClient implements AutoCloseable {
             Thread.onSpinWait();
             nowNs = clock.nanoTime();
         }
-        CloseHelper.quietCloseAll(connections, link, driver);
+        CloseHelper.quietCloseAll(connections, bulk, link, driver);
     }
 
     /**
@@ -463,12 +471,7 @@ public final class InvokeClient implements AutoCloseable {
         @Override
         public boolean sendRun(final Placement placement, final Object attachment) {
             final PayloadSource payload = (PayloadSource) attachment;
-            try {
-                ctx.listener().onPayloadLeaves(payload, placement);
-            } catch (final RuntimeException ex) {
-                listenerErrors++;
-                ctx.errorHandler().onError(ex);
-            }
+            listener.onPayloadLeaves(payload, placement);
             hasOffered = true;
             return runs.run(
                     nowNs,
@@ -476,6 +479,63 @@ public final class InvokeClient implements AutoCloseable {
                     payload.payloadBuffer(),
                     payload.payloadOffset(),
                     payload.payloadLength());
+        }
+
+        @Override
+        public int versionOf(final Placement placement) {
+            return connections.versionOf(nowNs, placement);
+        }
+
+        @Override
+        public boolean sendOpenRun(
+                final Placement placement,
+                final Object attachment,
+                final InvokeRequest request,
+                final long payloadId) {
+            final PayloadSource payload = (PayloadSource) attachment;
+            listener.onPayloadLeaves(payload, placement);
+            hasOffered = true;
+            return runs.openRun(
+                    nowNs,
+                    placement,
+                    request,
+                    payloadId,
+                    payload.payloadBuffer(),
+                    payload.payloadOffset());
+        }
+
+        @Override
+        public boolean hasBulkRoom(final Placement placement) {
+            return bulk.hasRoom(nowNs, placement);
+        }
+
+        @Override
+        public boolean sendBulk(final Placement to, final DirectBuffer message, final int length) {
+            hasOffered = true;
+            return bulk.offer(nowNs, to.endpoint, to.incarnation, message, length);
+        }
+
+        @Override
+        public void viewPayload(final Object attachment, final DirectBuffer view) {
+            final PayloadSource payload = (PayloadSource) attachment;
+            view.wrap(payload.payloadBuffer(), payload.payloadOffset(), payload.payloadAvailable());
+        }
+
+        @Override
+        public void resultBegins(
+                final Object attachment, final String contentType, final int version) {
+            listener.onResultBegins((PayloadSource) attachment, contentType, version);
+        }
+
+        @Override
+        public void resultPart(
+                final Object attachment, final DirectBuffer part, final int at, final int length) {
+            listener.onResultPart((PayloadSource) attachment, part, at, length);
+        }
+
+        @Override
+        public int resultUnread(final Object attachment) {
+            return listener.resultUnread((PayloadSource) attachment);
         }
 
         @Override
@@ -487,22 +547,12 @@ public final class InvokeClient implements AutoCloseable {
         @Override
         public void invocationKnown(
                 final long callId, final Object attachment, final long invocationId) {
-            try {
-                ctx.listener().onInvocationKnown(callId, (PayloadSource) attachment, invocationId);
-            } catch (final RuntimeException ex) {
-                listenerErrors++;
-                ctx.errorHandler().onError(ex);
-            }
+            listener.onInvocationKnown(callId, (PayloadSource) attachment, invocationId);
         }
 
         @Override
         public void callEnded(final CallOutcome outcome) {
-            try {
-                ctx.listener().onCallEnded(outcome);
-            } catch (final RuntimeException ex) {
-                listenerErrors++;
-                ctx.errorHandler().onError(ex);
-            }
+            listener.onCallEnded(outcome);
         }
     }
 }

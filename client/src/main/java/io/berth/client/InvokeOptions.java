@@ -1,7 +1,9 @@
 package io.berth.client;
 
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.wire.CallAttributes;
 import java.time.Duration;
+import java.util.Objects;
 
 /**
  * What a caller of {@link BerthClient} allows.
@@ -17,6 +19,7 @@ import java.time.Duration;
  *     InvokeRequest#NOT_SCHEDULED}: now. Latencies count from it, so a late sender hides nothing.
  * @param mayBook may run under a booking, where the client has {@link
  *     InvokeClientContext#bookings}.
+ * @param attributes travel with the call to its sandbox.
  */
 public record InvokeOptions(
         long deadlineNs,
@@ -26,8 +29,9 @@ public record InvokeOptions(
         int priority,
         int zone,
         long intendedStartNs,
-        boolean mayBook) {
-    /** As with all values; may run under a booking. */
+        boolean mayBook,
+        CallAttributes attributes) {
+    /** As with all values; may run under a booking, and has no attributes. */
     public InvokeOptions(
             final long deadlineNs,
             final long beginWithinNs,
@@ -44,7 +48,8 @@ public record InvokeOptions(
                 priority,
                 zone,
                 intendedStartNs,
-                true);
+                true,
+                CallAttributes.NONE);
     }
 
     /** 30 s, may wait, not safe to repeat, middle priority, any zone. */
@@ -69,7 +74,8 @@ public record InvokeOptions(
                 priority,
                 zone,
                 intendedStartNs,
-                mayBook);
+                mayBook,
+                attributes);
     }
 
     /** The same with another limit of when the run must have begun. */
@@ -82,7 +88,8 @@ public record InvokeOptions(
                 priority,
                 zone,
                 intendedStartNs,
-                mayBook);
+                mayBook,
+                attributes);
     }
 
     /** The same, waiting for a sandbox or not. */
@@ -95,13 +102,22 @@ public record InvokeOptions(
                 priority,
                 zone,
                 intendedStartNs,
-                mayBook);
+                mayBook,
+                attributes);
     }
 
     /** The same, safe to run more than once or not. */
     public InvokeOptions withSafeToRepeat(final boolean safe) {
         return new InvokeOptions(
-                deadlineNs, beginWithinNs, mayWait, safe, priority, zone, intendedStartNs, mayBook);
+                deadlineNs,
+                beginWithinNs,
+                mayWait,
+                safe,
+                priority,
+                zone,
+                intendedStartNs,
+                mayBook,
+                attributes);
     }
 
     /** The same with another priority class. */
@@ -114,7 +130,8 @@ public record InvokeOptions(
                 priorityClass,
                 zone,
                 intendedStartNs,
-                mayBook);
+                mayBook,
+                attributes);
     }
 
     /** The same with a preferred zone. */
@@ -127,13 +144,22 @@ public record InvokeOptions(
                 priority,
                 preferredZone,
                 intendedStartNs,
-                mayBook);
+                mayBook,
+                attributes);
     }
 
     /** The same with the time at which the call was meant to start. */
     public InvokeOptions withIntendedStartNs(final long timeNs) {
         return new InvokeOptions(
-                deadlineNs, beginWithinNs, mayWait, safeToRepeat, priority, zone, timeNs, mayBook);
+                deadlineNs,
+                beginWithinNs,
+                mayWait,
+                safeToRepeat,
+                priority,
+                zone,
+                timeNs,
+                mayBook,
+                attributes);
     }
 
     /** The same, under a booking or always by way of the balancer. */
@@ -146,7 +172,22 @@ public record InvokeOptions(
                 priority,
                 zone,
                 intendedStartNs,
-                allowed);
+                allowed,
+                attributes);
+    }
+
+    /** The same with these attributes. */
+    public InvokeOptions withAttributes(final CallAttributes sent) {
+        return new InvokeOptions(
+                deadlineNs,
+                beginWithinNs,
+                mayWait,
+                safeToRepeat,
+                priority,
+                zone,
+                intendedStartNs,
+                mayBook,
+                Objects.requireNonNull(sent));
     }
 
     void applyTo(final InvokeRequest request) {
@@ -157,6 +198,7 @@ public record InvokeOptions(
                 .priority(priority)
                 .zone(zone)
                 .intendedStartNs(intendedStartNs)
-                .mayBook(mayBook);
+                .mayBook(mayBook)
+                .attributes(attributes);
     }
 }

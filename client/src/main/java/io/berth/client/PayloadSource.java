@@ -1,5 +1,10 @@
 package io.berth.client;
 
+import io.berth.wire.PayloadLimits;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
@@ -13,7 +18,34 @@ public interface PayloadSource {
     int payloadOffset();
 
     /**
-     * @return bytes, 0 to 65,536; the same as in the request.
+     * @return bytes, 0 to {@link PayloadLimits#WHOLE}; the same as in the request.
      */
     int payloadLength();
+
+    /**
+     * How many bytes from its start are there already; it only grows. A payload above 64 KiB leaves
+     * as it comes, a shorter one must be whole. Asked in each turn of the client.
+     */
+    default int payloadAvailable() {
+        return payloadLength();
+    }
+
+    /** These bytes, not copied. */
+    static PayloadSource of(final byte[] bytes) {
+        return new ArrayPayload(bytes, bytes.length);
+    }
+
+    /**
+     * Reads the stream to its end, or to one byte above the limit, for which the call is refused.
+     */
+    static PayloadSource of(final InputStream in) throws IOException {
+        return of(in.readNBytes(PayloadLimits.WHOLE + 1));
+    }
+
+    /** Reads the file as a stream. */
+    static PayloadSource of(final Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return of(in);
+        }
+    }
 }

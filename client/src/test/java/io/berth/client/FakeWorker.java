@@ -7,6 +7,7 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.Header;
 import io.berth.client.transport.PayloadChannels;
+import io.berth.client.transport.StreamPair;
 import io.berth.schemas.payload.MessageHeaderDecoder;
 import io.berth.schemas.payload.MessageHeaderEncoder;
 import io.berth.schemas.payload.ResultAckDecoder;
@@ -50,7 +51,7 @@ final class FakeWorker implements AutoCloseable {
                     ignored ->
                             aeron.addExclusivePublication(
                                     PayloadChannels.answerPublication(
-                                            endpoint, image.correlationId()),
+                                            StreamPair.SMALL, endpoint, image.correlationId()),
                                     PayloadChannels.ANSWER_STREAM_ID));
         }
         runs.poll(assembler, 64);

@@ -15,10 +15,12 @@ import io.berth.client.protocol.Placement;
 import io.berth.client.transport.ClientDriver;
 import io.berth.client.transport.PayloadConnections;
 import io.berth.client.transport.RunPublisher;
+import io.berth.client.transport.StreamPair;
 import io.berth.schemas.protocol.ClientHelloDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.transport.FreePorts;
+import io.berth.wire.PayloadLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +64,7 @@ class PayloadStreamTest {
 
     @Test
     void shouldCarryA64KiBPayloadThereAndItsResultBack() {
-        final byte[] payload = new byte[ClientProtocol.MAX_PAYLOAD_LENGTH];
+        final byte[] payload = new byte[PayloadLimits.INLINE];
         new Random(3).nextBytes(payload);
         player.invoke(payload);
         await(() -> 1 == player.results.size());
@@ -149,6 +151,7 @@ class PayloadStreamTest {
         private final PayloadConnections connections =
                 new PayloadConnections(
                         clientDriver.aeron(),
+                        StreamPair.SMALL,
                         (buffer, offset, length, header) ->
                                 protocol.onWorkerMessage(this.now, buffer, offset, length),
                         64,

@@ -126,6 +126,13 @@ public final class StructureCheck {
         return end == limit ? OK : TRAILING_BYTES;
     }
 
+    /** Checks one message with its header. @return its template id, or -1 if it is not sound. */
+    public int templateOf(final DirectBuffer buffer, final int offset, final int length) {
+        return check(buffer, offset, length) == OK
+                ? uint16(buffer, offset + TEMPLATE_ID_OFFSET)
+                : -1;
+    }
+
     /** How a message looks in the newest version of the schema. */
     public BlockLayout layout(final int templateId) {
         return schema.layoutByTemplate(newestVersion).get(templateId);

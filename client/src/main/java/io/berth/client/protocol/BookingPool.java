@@ -47,6 +47,13 @@ final class BookingPool {
         return line;
     }
 
+    /** The cell takes no longer payloads than this, whatever it took before. */
+    void limitPayloads(final long length) {
+        for (final Line line : lines.values()) {
+            line.longestPayload = (int) Math.min(line.longestPayload, length);
+        }
+    }
+
     /**
      * @return bookings of all functions under which nothing runs.
      */

@@ -48,6 +48,9 @@ final class Call {
     boolean resolvedAgain;
     boolean cancelRequested;
 
+    /** Its caller has the beginning of a result, which another run would not continue. */
+    boolean hasStreamed;
+
     /** Why it is not known whether an earlier request of this call ran; null: it is known. */
     EndReason earlierUnknown;
 
@@ -70,10 +73,15 @@ final class Call {
         readyNs = 0;
         resolvedAgain = false;
         cancelRequested = false;
+        hasStreamed = false;
         earlierUnknown = null;
         outcome.begin(
                 request.intendedStartNs() == InvokeRequest.NOT_SCHEDULED
                         ? nowNs
                         : request.intendedStartNs());
+    }
+
+    boolean mayRunAgain() {
+        return request.safeToRepeat() && !hasStreamed;
     }
 }

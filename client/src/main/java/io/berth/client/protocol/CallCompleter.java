@@ -72,6 +72,7 @@ final class CallCompleter {
         } finally {
             outcome.attachment = null;
             outcome.result = null;
+            outcome.whole = null;
             spare = outcome;
         }
     }

@@ -2,6 +2,7 @@ package io.berth.client.protocol;
 
 import io.berth.schemas.payload.ResultDecoder;
 import io.berth.schemas.protocol.PlacementKind;
+import io.berth.wire.ResultAttributes;
 import org.agrona.DirectBuffer;
 
 /**
@@ -9,6 +10,8 @@ import org.agrona.DirectBuffer;
  * only. Times are on the clock of {@code nowNs}.
  */
 public final class CallOutcome {
+    private static final byte[] EMPTY = new byte[0];
+
     long callId;
     Object attachment;
     ClientEnd end;
@@ -41,6 +44,10 @@ public final class CallOutcome {
     DirectBuffer result;
     int resultOffset;
     int resultLength;
+    ResultAttributes attributes = ResultAttributes.NONE;
+
+    /** All of an array of its own that stands for the body of the Result; null: none does. */
+    DirectBuffer whole;
 
     /** Time of {@link #placedNs()} where there was no placement. */
     public static final long NEVER = Long.MIN_VALUE;
@@ -49,6 +56,7 @@ public final class CallOutcome {
     void begin(final long intendedStartNs) {
         startedNs = intendedStartNs;
         attempts = 0;
+        attributes = ResultAttributes.NONE;
         workersLost = 0;
         repeatedAfterLoss = false;
         rejection.clear();
@@ -88,6 +96,11 @@ public final class CallOutcome {
         result = isKnown ? message.buffer() : null;
         resultOffset = isKnown ? message.limit() + ResultDecoder.bodyHeaderLength() : 0;
         resultLength = isKnown ? message.bodyLength() : 0;
+        if (isKnown && whole != null) {
+            result = whole;
+            resultOffset = 0;
+            resultLength = whole.capacity();
+        }
     }
 
     /**
@@ -252,5 +265,23 @@ public final class CallOutcome {
 
     public int resultLength() {
         return resultLength;
+    }
+
+    /** The result to keep, empty where there is none. A large one is not copied. */
+    public byte[] resultBytes() {
+        if (resultLength == 0) {
+            return EMPTY;
+        }
+        if (result == whole) {
+            return whole.byteArray();
+        }
+        final byte[] copy = new byte[resultLength];
+        result.getBytes(resultOffset, copy);
+        return copy;
+    }
+
+    /** Of the result, if the call had attributes or wanted a stream. */
+    public ResultAttributes attributes() {
+        return attributes;
     }
 }

@@ -133,7 +133,7 @@ final class CallQueue {
             if (call != null) {
                 call.slot = null;
                 if (!left
-                        || (call.request.safeToRepeat()
+                        || (call.mayRunAgain()
                                 && !call.cancelRequested
                                 && nowNs < call.beginByNs)) {
                     call.earlierUnknown = mayRun ? EndReason.UNKNOWN_CLIENT : call.earlierUnknown;

@@ -19,6 +19,8 @@ final class ClientCore {
     final BookingPool bookings;
     final FunctionNames functions;
     final ClientSession session;
+    final Uploads uploads;
+    final Downloads downloads;
 
     /** Each message to the balancer is made here, and sent before the next one. */
     final MutableDirectBuffer buffer = new ExpandableArrayBuffer(BUFFER_LENGTH);
@@ -35,6 +37,15 @@ final class ClientCore {
         bookings = new BookingPool(settings);
         functions = new FunctionNames(settings.maxFunctions());
         session = new ClientSession(this, entropy);
+        uploads = new Uploads(output);
+        downloads = new Downloads(output, settings);
+    }
+
+    long nextWakeNs() {
+        return session.state == ClientSession.State.CLOSED
+                ? alarm.earliestNs()
+                : Math.min(
+                        alarm.earliestNs(), Math.min(uploads.nextWakeNs(), downloads.nextWakeNs()));
     }
 
     /** The balancer has named the invocation under which the call waits or runs. */

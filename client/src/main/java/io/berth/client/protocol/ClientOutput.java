@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
  * not one byte of it has left, and the protocol tries again on a later poll. Implementations must
  * not throw; only {@link #callEnded} may call back into the protocol.
  */
-public interface ClientOutput {
+public interface ClientOutput extends TransferOutput {
     /**
      * One encoded message to the balancer, on the current session.
      *

@@ -18,6 +18,7 @@ import io.berth.schemas.protocol.RejectedDecoder;
 import io.berth.schemas.protocol.RoutesChangedDecoder;
 import io.berth.schemas.protocol.WaitingDecoder;
 import io.berth.wire.Endpoints;
+import io.berth.wire.PayloadLimits;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
@@ -30,7 +31,7 @@ import org.agrona.DirectBuffer;
  */
 public final class ClientProtocol {
     /** Longest payload of a call in this version, in bytes. */
-    public static final int MAX_PAYLOAD_LENGTH = 65_536;
+    public static final int MAX_PAYLOAD_LENGTH = PayloadLimits.WHOLE;
 
     private static final long HELLO_RETRY_NS = 1_000_000_000L;
 
@@ -75,7 +76,7 @@ public final class ClientProtocol {
         completer = new CallCompleter(core);
         booked = new BookedRuns(core, sender);
         responses = new ResponseHandler(core, sender, completer, acks, booked);
-        workers = new WorkerMessages(responses);
+        workers = new WorkerMessages(core, responses);
         heldCalls = new HeldCallsReport(core);
         names = new NameResolver(core, completer, booked);
         queue = new CallQueue(core, sender, completer, responses, booked, hold);
@@ -110,6 +111,9 @@ public final class ClientProtocol {
         call.take(request, attachment, nowNs);
         final long callId = call.callId;
         final EndReason refusal = refusal(request);
+        if (refusal == EndReason.PAYLOAD_TOO_LARGE) {
+            call.outcome.rejection.tooLarge(request.payloadLength(), MAX_PAYLOAD_LENGTH);
+        }
         if (refusal != EndReason.NONE) {
             completer.end(nowNs, call, ClientEnd.NOT_RUN, refusal);
             return callId;
@@ -198,6 +202,7 @@ public final class ClientProtocol {
             sender.sendResyncs(nowNs);
             heldCalls.poll(nowNs);
         }
+        work += core.downloads.poll(nowNs, queue) + core.uploads.poll(nowNs, queue);
         return work + queue.startQueued(nowNs);
     }
 
@@ -208,7 +213,7 @@ public final class ClientProtocol {
     public long nextWakeNs() {
         return sender.isStuck() || !acks.isEmpty() || goodbyePending
                 ? Long.MIN_VALUE
-                : core.alarm.earliestNs();
+                : core.nextWakeNs();
     }
 
     /**

@@ -102,7 +102,13 @@ public final class EndText {
             case START_FAILED -> failedStarts(rejection);
             case NO_LABELLED_WORKER -> "no worker carries the labels of function " + function;
             case NO_CAPACITY -> noCapacity(rejection);
-            case PAYLOAD_TOO_LARGE -> "at most " + rejection.limitAllowed() + " bytes";
+            case PAYLOAD_TOO_LARGE ->
+                    "at most "
+                            + rejection.limitAllowed()
+                            + " bytes"
+                            + (rejection.problem().isEmpty()
+                                    ? ""
+                                    : "; for more, " + rejection.problem());
             case TOO_MANY_SANDBOXES, TOO_MANY_INVOCATIONS -> of + " in use";
             case FAIR_SHARE -> "it was the turn of other tenants";
             case DISK_LOW -> "the leader has " + rejection.limitCurrent() + " MiB free on its disk";

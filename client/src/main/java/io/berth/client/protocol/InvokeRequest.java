@@ -1,6 +1,8 @@
 package io.berth.client.protocol;
 
 import io.berth.schemas.protocol.InvokeEncoder;
+import io.berth.wire.CallAttributes;
+import io.berth.wire.PayloadLimits;
 
 /**
  * What a caller asks for. Mutable and reusable: {@link ClientProtocol#invoke} copies what it needs.
@@ -27,6 +29,8 @@ public final class InvokeRequest {
     private boolean mayBook = true;
     private int priority = 1;
     private int zone = ANY_ZONE;
+    private CallAttributes attributes = CallAttributes.NONE;
+    private boolean wantsStream;
 
     /** Back to the defaults. */
     public InvokeRequest reset() {
@@ -46,6 +50,8 @@ public final class InvokeRequest {
         mayBook = other.mayBook;
         priority = other.priority;
         zone = other.zone;
+        attributes = other.attributes;
+        wantsStream = other.wantsStream;
     }
 
     /**
@@ -66,7 +72,7 @@ public final class InvokeRequest {
     }
 
     /**
-     * @param length bytes, 0 to 65,536.
+     * @param length bytes, 0 to {@link PayloadLimits#WHOLE}.
      */
     public InvokeRequest payloadLength(final int length) {
         this.payloadLength = length;
@@ -141,6 +147,40 @@ public final class InvokeRequest {
         return this;
     }
 
+    /**
+     * @param sent travel with the call to its sandbox.
+     */
+    public InvokeRequest attributes(final CallAttributes sent) {
+        this.attributes = sent;
+        return this;
+    }
+
+    /**
+     * @param wanted the result is told in parts as it comes, and not with the end of the call.
+     */
+    public InvokeRequest wantsStream(final boolean wanted) {
+        this.wantsStream = wanted;
+        return this;
+    }
+
+    public CallAttributes attributes() {
+        return attributes;
+    }
+
+    public boolean wantsStream() {
+        return wantsStream;
+    }
+
+    /** Whether the payload is too long for one message. */
+    public boolean isLarge() {
+        return payloadLength > PayloadLimits.INLINE;
+    }
+
+    /** Whether a Run says all of it. */
+    boolean fitsRun() {
+        return attributes == CallAttributes.NONE && !wantsStream && !isLarge();
+    }
+
     public int functionHandle() {
         return functionHandle;
     }
@@ -201,6 +241,7 @@ public final class InvokeRequest {
      */
     boolean isValid(final boolean named) {
         return payloadLength >= 0
+                && attributes != null
                 && deadlineNs > 0
                 && priority >= 0
                 && priority <= 2

@@ -44,6 +44,11 @@ public final class Rejection {
         return this;
     }
 
+    /** As the balancer would say it of a payload above a limit. */
+    public Rejection tooLarge(final long length, final long limit) {
+        return set(RejectReason.PAYLOAD_TOO_LARGE, RejectReason.NONE, 0, 0, length, limit);
+    }
+
     void clear() {
         reason = EndReason.NONE;
         cause = EndReason.NONE;
@@ -87,7 +92,7 @@ public final class Rejection {
 
     /**
      * @return with START_FAILED: why the last start failed, as its worker said it; where a call is
-     *     NOT_ALLOWED for want of a session: what to do; else empty.
+     *     NOT_ALLOWED for want of a session, or too large for its worker: what to do; else empty.
      */
     public String problem() {
         return problem;

@@ -411,12 +411,12 @@ final class RequestSender {
     }
 
     private void flushRun(final long nowNs, final RequestSlot slot) {
-        if (!core.output.sendRun(slot.placement, slot.call.attachment)) {
+        if (!core.uploads.sendRun(slot)) {
             stuck = true;
             return;
         }
         slot.pending &= ~RequestSlot.RUN;
-        slot.payloadLeft = true;
+        slot.payloadLeft |= !slot.call.request.isLarge();
         if (++slot.runsSent > 1) {
             core.counters.runsResent++;
             if (slot.logAtNs == Alarm.NEVER && slot.booked && slot.loggedEnd == null) {

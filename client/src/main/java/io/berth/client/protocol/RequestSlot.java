@@ -83,10 +83,15 @@ final class RequestSlot {
     boolean placed;
 
     /**
-     * Bytes of the payload left under the token of the placement, and no word proves that they were
-     * not run.
+     * All bytes of the payload left under the token of the placement, and no word proves that they
+     * were not run.
      */
     boolean payloadLeft;
+
+    /** The last transfers in this slot, which may be over; null: there was none. */
+    Uploads.Upload upload;
+
+    Downloads.Download download;
 
     int runsSent;
     long runAtNs;

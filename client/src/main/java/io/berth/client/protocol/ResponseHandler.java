@@ -189,6 +189,9 @@ final class ResponseHandler {
         // Such a word is of the message that was answered: what an earlier copy began stands.
         final boolean mayRun = slot.payloadLeft && slot.retired;
         final Call call = slot.isSpare() ? null : slot.call;
+        if (reason == RejectReason.PAYLOAD_TOO_LARGE) {
+            core.bookings.limitPayloads(message.limitAllowed());
+        }
         // A number that was not taken into the slot leaves the one before it open there.
         sender.free(slot, reason != RejectReason.INVALID_ARGUMENT);
         if (call == null) {
@@ -300,12 +303,7 @@ final class ResponseHandler {
     /**
      * @param message its body, the result or the text of the function error, is whole.
      */
-    void onResult(final long nowNs, final ResultDecoder message) {
-        final RequestSlot slot =
-                findRun(message.requestSlot(), message.sequence(), message.token());
-        if (slot == null) {
-            return;
-        }
+    void onResult(final long nowNs, final RequestSlot slot, final ResultDecoder message) {
         if (slot.call == null) {
             // Ended here already; the worker need not keep it.
             acknowledge(nowNs, slot);
@@ -356,6 +354,12 @@ final class ResponseHandler {
             core.counters.ignored++;
             return;
         }
+        core.uploads.onBegun(slot);
+        onUnderWay(nowNs, slot);
+    }
+
+    /** The worker receives, runs or delivers. */
+    void onUnderWay(final long nowNs, final RequestSlot slot) {
         if (slot.phase == Phase.RUN_SENT
                 || slot.phase == Phase.RUNNING
                 || slot.phase == Phase.REFUSED) {
@@ -470,7 +474,7 @@ final class ResponseHandler {
             call.outcome.workersLost++;
         }
         // A call that has ended two workers would end them all.
-        final boolean mayRepeat = call.request.safeToRepeat() && call.outcome.workersLost < 2;
+        final boolean mayRepeat = call.mayRunAgain() && call.outcome.workersLost < 2;
         if ((!mayHaveRun || mayRepeat) && completer.retry(nowNs, call, 0)) {
             call.outcome.repeatedAfterLoss |= mayHaveRun;
             call.earlierUnknown = mayHaveRun ? EndReason.WORKER_LOST : call.earlierUnknown;
@@ -561,7 +565,7 @@ final class ResponseHandler {
         return slot;
     }
 
-    private RequestSlot findRun(final int requestSlot, final long sequence, final long token) {
+    RequestSlot findRun(final int requestSlot, final long sequence, final long token) {
         final RequestSlot slot = core.slots.find(requestSlot);
         if (slot == null
                 || sequence != slot.placement.sequence

@@ -1,26 +1,39 @@
 package io.berth.client.protocol;
 
 import io.berth.schemas.payload.BookingRefusedDecoder;
+import io.berth.schemas.payload.ChunkDecoder;
+import io.berth.schemas.payload.CloseRunDecoder;
+import io.berth.schemas.payload.CreditDecoder;
 import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.schemas.payload.PayloadWantedDecoder;
 import io.berth.schemas.payload.ResultDecoder;
+import io.berth.schemas.payload.ResultOfferDecoder;
 import io.berth.schemas.payload.RunRefusedDecoder;
 import io.berth.schemas.payload.RunStatusDecoder;
 import io.berth.wire.Crc32c;
+import io.berth.wire.ResultAttributes;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
 /** Reads what workers say. */
 final class WorkerMessages {
+    private final ClientCore core;
     private final ResponseHandler responses;
     private final StructureCheck structure = StructureCheck.payload();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ResultDecoder result = new ResultDecoder();
+    private final CloseRunDecoder close = new CloseRunDecoder();
     private final RunStatusDecoder status = new RunStatusDecoder();
     private final RunRefusedDecoder refused = new RunRefusedDecoder();
     private final BookingRefusedDecoder bookingRefused = new BookingRefusedDecoder();
+    private final PayloadWantedDecoder wanted = new PayloadWantedDecoder();
+    private final ResultOfferDecoder offer = new ResultOfferDecoder();
+    private final ChunkDecoder chunk = new ChunkDecoder();
+    private final CreditDecoder credit = new CreditDecoder();
     private final Crc32c crc = new Crc32c();
 
-    WorkerMessages(final ResponseHandler responses) {
+    WorkerMessages(final ClientCore core, final ResponseHandler responses) {
+        this.core = core;
         this.responses = responses;
     }
 
@@ -28,16 +41,25 @@ final class WorkerMessages {
      * @return whether the message is sound.
      */
     boolean read(final long nowNs, final DirectBuffer buffer, final int offset, final int length) {
-        if (structure.check(buffer, offset, length) != StructureCheck.OK) {
-            return false;
-        }
-        switch (header.wrap(buffer, offset).templateId()) {
+        switch (structure.templateOf(buffer, offset, length)) {
             case ResultDecoder.TEMPLATE_ID -> {
-                if (!isWhole(result.wrapAndApplyHeader(buffer, offset, header))) {
-                    return false; // the worker keeps it: the repeated Run fetches it again
-                }
-                responses.onResult(nowNs, result);
+                result.wrapAndApplyHeader(buffer, offset, header);
+                return onResult(nowNs, 0, ResultAttributes.NONE);
             }
+            case CloseRunDecoder.TEMPLATE_ID -> {
+                return onClose(nowNs, close.wrapAndApplyHeader(buffer, offset, header));
+            }
+            case ResultOfferDecoder.TEMPLATE_ID -> {
+                return onOffer(nowNs, offer.wrapAndApplyHeader(buffer, offset, header));
+            }
+            case ChunkDecoder.TEMPLATE_ID -> {
+                return core.downloads.onChunk(
+                        nowNs, chunk.wrapAndApplyHeader(buffer, offset, header));
+            }
+            case PayloadWantedDecoder.TEMPLATE_ID ->
+                    onWanted(nowNs, wanted.wrapAndApplyHeader(buffer, offset, header));
+            case CreditDecoder.TEMPLATE_ID ->
+                    core.uploads.onCredit(credit.wrapAndApplyHeader(buffer, offset, header));
             case RunStatusDecoder.TEMPLATE_ID ->
                     responses.onRunStatus(nowNs, status.wrapAndApplyHeader(buffer, offset, header));
             case RunRefusedDecoder.TEMPLATE_ID ->
@@ -53,11 +75,64 @@ final class WorkerMessages {
         return true;
     }
 
+    private boolean onClose(final long nowNs, final CloseRunDecoder message) {
+        final DirectBuffer buffer = message.buffer();
+        final int inner = message.limit() + CloseRunDecoder.resultHeaderLength();
+        if (structure.templateOf(buffer, inner, message.skipResult())
+                != ResultDecoder.TEMPLATE_ID) {
+            return false;
+        }
+        result.wrapAndApplyHeader(buffer, inner, header);
+        final String contentType = message.contentType();
+        final String errorType = message.errorType();
+        final byte[] logTail = new byte[message.logTailLength()];
+        message.getLogTail(logTail, 0, logTail.length);
+        return onResult(
+                nowNs,
+                message.transferLength(),
+                new ResultAttributes(contentType, errorType, logTail));
+    }
+
+    private boolean onResult(
+            final long nowNs, final long transferred, final ResultAttributes attributes) {
+        if (!isWhole(result)) {
+            return false; // the worker keeps it: the repeated Run fetches it again
+        }
+        final RequestSlot slot =
+                responses.findRun(result.requestSlot(), result.sequence(), result.token());
+        if (slot == null) {
+            return true;
+        }
+        if (slot.call != null && !core.downloads.conclude(slot, result, transferred, attributes)) {
+            return false;
+        }
+        responses.onResult(nowNs, slot, result);
+        return true;
+    }
+
+    private void onWanted(final long nowNs, final PayloadWantedDecoder message) {
+        final RequestSlot slot =
+                responses.findRun(message.requestSlot(), message.sequence(), message.token());
+        if (slot != null && slot.call != null && slot.phase == RequestSlot.Phase.RUN_SENT) {
+            responses.onUnderWay(nowNs, slot);
+            core.uploads.onWanted(nowNs, slot, message);
+        }
+    }
+
+    private boolean onOffer(final long nowNs, final ResultOfferDecoder message) {
+        final RequestSlot slot =
+                responses.findRun(message.requestSlot(), message.sequence(), message.token());
+        if (slot == null || slot.call == null) {
+            return true;
+        }
+        responses.onUnderWay(nowNs, slot);
+        core.uploads.onBegun(slot);
+        return core.downloads.onOffer(nowNs, slot, message);
+    }
+
     private boolean isWhole(final ResultDecoder message) {
         final int length = message.bodyLength();
         final int start = message.limit() + ResultDecoder.bodyHeaderLength();
-        return length <= ClientProtocol.MAX_PAYLOAD_LENGTH
-                && (length == 0
-                        || message.checksum() == crc.compute(message.buffer(), start, length));
+        return length == 0 || message.checksum() == crc.compute(message.buffer(), start, length);
     }
 }

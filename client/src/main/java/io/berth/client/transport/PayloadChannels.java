@@ -1,5 +1,8 @@
 package io.berth.client.transport;
 
+import io.aeron.Image;
+import io.berth.wire.PayloadLimits;
+
 /**
  * Channels of the payload stream, as both sides use them ("Payload stream" in
  * docs/protocol/client.md). A worker's endpoint is an IP literal and a port for payloads; its
@@ -12,54 +15,73 @@ public final class PayloadChannels {
     /** Result, RunStatus and RunRefused, worker to client. */
     public static final int ANSWER_STREAM_ID = 12;
 
-    /** Longest payload and longest result, in bytes. */
-    public static final int MAX_BODY_LENGTH = 65_536;
-
-    /** Largest message of the stream with its header and fields. */
-    public static final int MAX_MESSAGE_LENGTH = MAX_BODY_LENGTH + 512;
+    /** Largest message of the stream with its header, fields and attributes. */
+    public static final int MAX_MESSAGE_LENGTH = PayloadLimits.INLINE + 8_192;
 
     /** The largest message of a stream is an eighth of its term. */
     public static final int TERM_LENGTH = 1024 * 1024;
 
+    /**
+     * The initial term id of a stream whose sender reads schema version 2. So each side knows that
+     * of the other before the first message, and one of version 1, whose ids are random, meets
+     * nothing new.
+     */
+    private static final int VERSION_2_TERM_ID = 0x42525402;
+
     private PayloadChannels() {}
 
+    /** The schema version that the sender of the stream reads. */
+    public static int versionOf(final Image image) {
+        return image.initialTermId() == VERSION_2_TERM_ID ? 2 : 1;
+    }
+
+    private static String terms(final StreamPair pair) {
+        return "|term-length="
+                + pair.termLength
+                + "|init-term-id="
+                + VERSION_2_TERM_ID
+                + "|term-id="
+                + VERSION_2_TERM_ID
+                + "|term-offset=0";
+    }
+
     /**
-     * @return what a worker subscribes to, on {@link #RUN_STREAM_ID}.
+     * @return what a worker subscribes to, on {@link StreamPair#toWorker}.
      */
     public static String runSubscription(final String endpoint) {
         return "aeron:udp?endpoint=" + endpoint;
     }
 
     /**
-     * @return what a client publishes to, on {@link #RUN_STREAM_ID}.
+     * @return what a client publishes to, on {@link StreamPair#toWorker}.
      */
     public static String runPublication(
-            final String endpoint, final long answerSubscriptionRegistrationId) {
+            final StreamPair pair,
+            final String endpoint,
+            final long answerSubscriptionRegistrationId) {
         return "aeron:udp?endpoint="
                 + endpoint
-                + "|term-length="
-                + TERM_LENGTH
+                + terms(pair)
                 + "|response-correlation-id="
                 + answerSubscriptionRegistrationId;
     }
 
     /**
-     * @return what a client subscribes to, on {@link #ANSWER_STREAM_ID}, before it publishes.
+     * @return what a client subscribes to, on {@link StreamPair#toClient}, before it publishes.
      */
     public static String answerSubscription(final String endpoint) {
         return "aeron:udp?control-mode=response|control=" + answerControl(endpoint);
     }
 
     /**
-     * @return what a worker publishes answers to, on {@link #ANSWER_STREAM_ID}, for the client
+     * @return what a worker publishes answers to, on {@link StreamPair#toClient}, for the client
      *     behind a Run image.
      */
     public static String answerPublication(
-            final String endpoint, final long runImageCorrelationId) {
+            final StreamPair pair, final String endpoint, final long runImageCorrelationId) {
         return "aeron:udp?control-mode=response|control="
                 + answerControl(endpoint)
-                + "|term-length="
-                + TERM_LENGTH
+                + terms(pair)
                 + "|response-correlation-id="
                 + runImageCorrelationId;
     }

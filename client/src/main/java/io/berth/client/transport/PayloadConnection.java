@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
+import io.berth.client.protocol.TransferOutput;
 import org.agrona.DirectBuffer;
 
 /**
@@ -18,6 +19,7 @@ final class PayloadConnection {
     private static final int FRAGMENT_LIMIT = 64;
 
     private final Aeron aeron;
+    private final StreamPair pair;
     private final BoundedAssembler assembler;
     final String endpoint;
 
@@ -36,11 +38,13 @@ final class PayloadConnection {
 
     PayloadConnection(
             final Aeron aeron,
+            final StreamPair pair,
             final String endpoint,
             final FragmentHandler handler,
             final Runnable onTooLong,
             final long nowNs) {
         this.aeron = aeron;
+        this.pair = pair;
         this.endpoint = endpoint;
         assembler = new BoundedAssembler(handler, onTooLong);
         lastUsedNs = nowNs;
@@ -70,8 +74,17 @@ final class PayloadConnection {
      * @return whether the transport took it whole.
      */
     boolean offer(final long nowNs, final DirectBuffer buffer, final int length) {
-        lastUsedNs = nowNs;
         return isOpen(nowNs) && publication.offer(buffer, 0, length) > 0;
+    }
+
+    boolean hasRoom(final long nowNs) {
+        return isOpen(nowNs) && publication.availableWindow() > 0;
+    }
+
+    int version() {
+        return subscription == null || subscription.hasNoImages()
+                ? TransferOutput.NOT_CONNECTED
+                : PayloadChannels.versionOf(subscription.imageAtIndex(0));
     }
 
     /** Opens what is not open, notices a worker that went away, receives. */
@@ -122,8 +135,7 @@ final class PayloadConnection {
         if (subscriptionId == Aeron.NULL_VALUE) {
             subscriptionId =
                     aeron.asyncAddSubscription(
-                            PayloadChannels.answerSubscription(endpoint),
-                            PayloadChannels.ANSWER_STREAM_ID);
+                            PayloadChannels.answerSubscription(endpoint), pair.toClient);
             return 1;
         }
         if (subscription == null) {
@@ -133,8 +145,9 @@ final class PayloadConnection {
         if (publicationId == Aeron.NULL_VALUE) {
             publicationId =
                     aeron.asyncAddExclusivePublication(
-                            PayloadChannels.runPublication(endpoint, subscription.registrationId()),
-                            PayloadChannels.RUN_STREAM_ID);
+                            PayloadChannels.runPublication(
+                                    pair, endpoint, subscription.registrationId()),
+                            pair.toWorker);
             return 1;
         }
         publication = aeron.getExclusivePublication(publicationId);

@@ -2,6 +2,8 @@ package io.berth.client.transport;
 
 import io.aeron.Aeron;
 import io.aeron.logbuffer.FragmentHandler;
+import io.berth.client.protocol.Placement;
+import io.berth.client.protocol.TransferOutput;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Object2ObjectHashMap;
 
@@ -13,6 +15,7 @@ public final class PayloadConnections implements AutoCloseable {
     private static final long IDLE_BEFORE_EVICTION_NS = 2_000_000_000L;
 
     private final Aeron aeron;
+    private final StreamPair pair;
     private final FragmentHandler handler;
     private final long idleCloseNs;
     private final PayloadConnection[] connections;
@@ -28,10 +31,12 @@ public final class PayloadConnections implements AutoCloseable {
      */
     public PayloadConnections(
             final Aeron aeron,
+            final StreamPair pair,
             final FragmentHandler handler,
             final int most,
             final long idleCloseNs) {
         this.aeron = aeron;
+        this.pair = pair;
         this.handler = handler;
         this.idleCloseNs = idleCloseNs;
         connections = new PayloadConnection[most];
@@ -49,15 +54,32 @@ public final class PayloadConnections implements AutoCloseable {
             final long incarnation,
             final DirectBuffer buffer,
             final int length) {
+        final PayloadConnection connection = use(nowNs, endpoint, incarnation);
+        return connection != null && connection.offer(nowNs, buffer, length);
+    }
+
+    /** Whether an offer to its worker would be taken now. Opens the pair as that does. */
+    public boolean hasRoom(final long nowNs, final Placement placement) {
+        final PayloadConnection connection = use(nowNs, placement.endpoint, placement.incarnation);
+        return connection != null && connection.hasRoom(nowNs);
+    }
+
+    /** See {@link TransferOutput#versionOf}. Opens the pair as an offer does. */
+    public int versionOf(final long nowNs, final Placement placement) {
+        final PayloadConnection connection = use(nowNs, placement.endpoint, placement.incarnation);
+        return connection == null ? TransferOutput.NOT_CONNECTED : connection.version();
+    }
+
+    private PayloadConnection use(final long nowNs, final String endpoint, final long incarnation) {
         PayloadConnection connection = byEndpoint.get(endpoint);
         if (connection == null) {
             connection = add(nowNs, endpoint);
         }
-        if (connection == null) {
-            return false;
+        if (connection != null) {
+            connection.meet(nowNs, incarnation);
+            connection.lastUsedNs = nowNs;
         }
-        connection.meet(nowNs, incarnation);
-        return connection.offer(nowNs, buffer, length);
+        return connection;
     }
 
     /**
@@ -104,7 +126,7 @@ public final class PayloadConnections implements AutoCloseable {
             return null;
         }
         final PayloadConnection connection =
-                new PayloadConnection(aeron, endpoint, handler, () -> tooLong++, nowNs);
+                new PayloadConnection(aeron, pair, endpoint, handler, () -> tooLong++, nowNs);
         connections[count++] = connection;
         byEndpoint.put(endpoint, connection);
         return connection;

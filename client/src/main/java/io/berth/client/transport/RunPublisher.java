@@ -1,9 +1,13 @@
 package io.berth.client.transport;
 
+import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
+import io.berth.schemas.payload.BooleanType;
 import io.berth.schemas.payload.MessageHeaderEncoder;
+import io.berth.schemas.payload.OpenRunEncoder;
 import io.berth.schemas.payload.ResultAckEncoder;
 import io.berth.schemas.payload.RunEncoder;
+import io.berth.wire.CallAttributes;
 import io.berth.wire.Crc32c;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -30,6 +34,8 @@ public final class RunPublisher {
             new ExpandableArrayBuffer(PayloadChannels.MAX_MESSAGE_LENGTH);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final RunEncoder run = new RunEncoder();
+    private final ExpandableArrayBuffer openBuffer = new ExpandableArrayBuffer();
+    private final OpenRunEncoder open = new OpenRunEncoder();
     private final ResultAckEncoder resultAck = new ResultAckEncoder();
 
     public RunPublisher(final WorkerOffer workers) {
@@ -39,6 +45,45 @@ public final class RunPublisher {
     /** Sends the placement with its payload. */
     public boolean run(
             final long nowNs,
+            final Placement placement,
+            final DirectBuffer payload,
+            final int offset,
+            final int length) {
+        encodeRun(placement, payload, offset, length);
+        return workers.offer(nowNs, placement.endpoint, placement.incarnation, buffer, run.limit());
+    }
+
+    /**
+     * Sends the placement with the attributes of the request, and its payload unless that is large.
+     */
+    public boolean openRun(
+            final long nowNs,
+            final Placement placement,
+            final InvokeRequest request,
+            final long payloadId,
+            final DirectBuffer payload,
+            final int offset) {
+        final int inChunks = request.isLarge() ? request.payloadLength() : 0;
+        encodeRun(placement, payload, offset, request.payloadLength() - inChunks);
+        final CallAttributes attributes = request.attributes();
+        open.wrapAndApplyHeader(openBuffer, 0, header)
+                .identityHigh(attributes.identity().high())
+                .identityLow(attributes.identity().low())
+                .payloadId(payloadId)
+                .transferLength(inChunks)
+                .attempt(attributes.identity().number())
+                .wantsLogTail(attributes.wantsLogTail() ? BooleanType.TRUE : BooleanType.FALSE)
+                .wantsStream(request.wantsStream() ? BooleanType.TRUE : BooleanType.FALSE)
+                .putRun(buffer, 0, run.limit())
+                .requestId(attributes.requestId())
+                .invokedArn(attributes.invokedArn())
+                .traceId(attributes.traceId())
+                .clientContext(attributes.clientContext());
+        return workers.offer(
+                nowNs, placement.endpoint, placement.incarnation, openBuffer, open.limit());
+    }
+
+    private void encodeRun(
             final Placement placement,
             final DirectBuffer payload,
             final int offset,
@@ -66,12 +111,6 @@ public final class RunPublisher {
         } else {
             run.putBody(payload, offset, length);
         }
-        return workers.offer(
-                nowNs,
-                placement.endpoint,
-                placement.incarnation,
-                buffer,
-                MessageHeaderEncoder.ENCODED_LENGTH + run.encodedLength());
     }
 
     /** Tells the worker that the result of the placement has arrived. */

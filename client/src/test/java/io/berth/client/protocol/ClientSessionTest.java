@@ -412,7 +412,7 @@ class ClientSessionTest {
 
     @Test
     void shouldRefuseWhatCanNotBeSent() {
-        world.request.reset().functionId(5).payloadLength(65_537);
+        world.request.reset().functionId(5).payloadLength(ClientProtocol.MAX_PAYLOAD_LENGTH + 1);
         world.protocol.invoke(world.now, world.request, "big");
         world.request.reset().functionId(0);
         world.protocol.invoke(world.now, world.request, "none");

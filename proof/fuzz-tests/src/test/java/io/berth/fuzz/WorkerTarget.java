@@ -10,6 +10,7 @@ import io.berth.schemas.protocol.WorkerResyncDecoder;
 import io.berth.wire.BookingMark;
 import io.berth.wire.StructureCheck;
 import io.berth.worker.protocol.HaltReason;
+import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxRuntime;
 import io.berth.worker.protocol.WorkerOutput;
 import io.berth.worker.protocol.WorkerProtocol;
@@ -233,7 +234,7 @@ public final class WorkerTarget implements WorkerOutput, SandboxRuntime {
     public void stopSandbox(final long sandboxId) {}
 
     @Override
-    public void run(final RunDecoder run) {
+    public void run(final RunDecoder run, final RunInput input) {
         final long sandboxId = run.sandboxId();
         final int sandboxSlot = run.sandboxSlot();
         final String slot = sandboxId + "/" + sandboxSlot;

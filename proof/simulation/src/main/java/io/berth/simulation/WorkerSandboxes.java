@@ -3,6 +3,7 @@ package io.berth.simulation;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.wire.BookingMark;
+import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxRuntime;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +85,7 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
     }
 
     @Override
-    public final void run(final RunDecoder run) {
+    public final void run(final RunDecoder run, final RunInput input) {
         final long sandboxId = run.sandboxId();
         final Sandbox sandbox = sandboxes.get(sandboxId);
         if (sandbox == null || !sandbox.ready) {

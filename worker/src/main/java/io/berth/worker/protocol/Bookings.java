@@ -210,7 +210,11 @@ final class Bookings {
     private void recallDue(final long nowNs, final Booking booking) {
         final RunSlot slot = booking.slot;
         final long token = booking.recalledToken;
-        if (booking.token != token) { // its first run has not come
+        if (slot.isReceiving(token) && (booking.token == token || token > slot.lastToken)) {
+            booking.recalledToken = 0;
+            slot.arrival.isRevoked = true;
+            event(WorkerEventKind.BOOKING_RUNS, slot, token, 0);
+        } else if (booking.token != token) { // its first run has not come
             booking.recalledToken = 0;
             if (token > slot.lastToken) {
                 revoke(slot.sandbox.id, slot.index, slot, token);
@@ -239,7 +243,11 @@ final class Bookings {
                     registration.wantsLeader = true;
                     return;
                 }
-                end(booking);
+                if (booking.slot.isReceiving(booking.token)) {
+                    booking.slot.arrival.isRevoked = true;
+                } else {
+                    end(booking);
+                }
             }
         }
     }
@@ -247,7 +255,9 @@ final class Bookings {
     private static boolean isIdleOrOld(final long nowNs, final Booking booking) {
         return booking.state != Booking.State.OVER
                 && (nowNs - booking.firstRunNs >= booking.longestNs
-                        || !booking.slot.isRunning() && nowNs - booking.idleSinceNs >= IDLE_NS);
+                        || !booking.slot.isRunning()
+                                && !booking.slot.isReceiving(booking.token)
+                                && nowNs - booking.idleSinceNs >= IDLE_NS);
     }
 
     private void event(

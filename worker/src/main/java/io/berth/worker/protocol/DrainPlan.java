@@ -75,7 +75,10 @@ final class DrainPlan {
         final long waitedNs = nowNs - stepNs;
         switch (step) {
             case WAITING -> {
-                final boolean quiet = supervisor.endingRuns() == 0 && waitedNs >= LINGER_NS;
+                final boolean quiet =
+                        supervisor.endingRuns() == 0
+                                && results.deliveries.isEmpty()
+                                && waitedNs >= LINGER_NS;
                 if (quiet || waitedNs >= registration.settings.drainNs()) {
                     supervisor.stopAll(nowNs, RunSlot.Cause.DRAIN);
                     enter(nowNs, Step.STOPPING);

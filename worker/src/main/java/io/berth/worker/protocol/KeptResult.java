@@ -1,6 +1,7 @@
 package io.berth.worker.protocol;
 
 import io.berth.schemas.payload.RunEnd;
+import io.berth.wire.ResultAttributes;
 
 /** The result of a run, kept until it is acknowledged, too old, or too much (rule 43). */
 final class KeptResult {
@@ -16,6 +17,14 @@ final class KeptResult {
 
     /** The result, or the text of a function error; at most 65,536 bytes. */
     byte[] body = EMPTY;
+
+    ResultAttributes attributes = ResultAttributes.NONE;
+
+    /** Bytes that go in chunks before this end. */
+    int transferLength;
+
+    /** Of those chunks; null: the caller has them all. */
+    Delivery delivery;
 
     long expiresNs;
     boolean unsent;

@@ -1,10 +1,13 @@
 package io.berth.worker.protocol;
 
+import io.berth.schemas.payload.CloseRunEncoder;
 import io.berth.schemas.payload.MessageHeaderEncoder;
 import io.berth.schemas.payload.ResultEncoder;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.wire.Crc32c;
+import io.berth.wire.ResultAttributes;
 import java.util.ArrayDeque;
+import java.util.function.LongSupplier;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -19,12 +22,15 @@ final class ResultStore {
 
     private static final int TRIES_PER_POLL = 16;
 
+    final Deliveries deliveries;
     private final Registration registration;
     private final Long2ObjectHashMap<KeptResult> byToken = new Long2ObjectHashMap<>();
     private final ArrayDeque<KeptResult> waiting = new ArrayDeque<>();
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ResultEncoder message = new ResultEncoder();
+    private final MutableDirectBuffer closeBuffer = new ExpandableArrayBuffer();
+    private final CloseRunEncoder close = new CloseRunEncoder();
     private final Crc32c crc = new Crc32c();
     private KeptResult oldest;
     private KeptResult newest;
@@ -32,12 +38,16 @@ final class ResultStore {
     private long bytes;
     private int unsent;
 
-    ResultStore(final Registration registration) {
+    ResultStore(
+            final Registration registration,
+            final SandboxRuntime runtime,
+            final LongSupplier random) {
         this.registration = registration;
+        deliveries = new Deliveries(registration, runtime, this, random);
     }
 
     long bytes() {
-        return bytes;
+        return bytes + deliveries.bytes();
     }
 
     int size() {
@@ -56,7 +66,6 @@ final class ResultStore {
     void put(final long nowNs, final RunSlot slot, final RunEnd end, final byte[] body) {
         final KeptResult result = free == null ? new KeptResult() : free;
         free = result.newer;
-        result.newer = null;
         result.replyTo = slot.replyTo;
         result.invocationId = slot.invocationId;
         result.token = slot.runningToken;
@@ -65,16 +74,44 @@ final class ResultStore {
         result.durationNs = nowNs - slot.begunNs;
         result.end = end;
         result.body = body;
+        result.attributes = attributesOf(slot);
+        result.transferLength = 0;
+        deliveries.conclude(nowNs, slot, result);
         result.expiresNs = nowNs + registration.settings.resultKeptNs();
         append(result);
         while (bytes > registration.settings.resultBudgetBytes() && oldest != result) {
-            registration.counts.resultsDropped++;
-            remove(oldest);
+            drop(oldest);
         }
         reply(result);
     }
 
+    private static ResultAttributes attributesOf(final RunSlot slot) {
+        final ResultAttributes said = slot.output.attributes;
+        if (!slot.output.wantsAttributes) {
+            return ResultAttributes.NONE;
+        }
+        return slot.cause == RunSlot.Cause.TOO_LARGE
+                ? new ResultAttributes("", ResultAttributes.TOO_LARGE, said.logTail())
+                : said;
+    }
+
+    /** Its caller is fetching it: it counts as the newest. */
+    void renew(final long nowNs, final KeptResult result) {
+        unlink(result);
+        result.expiresNs = nowNs + registration.settings.resultKeptNs();
+        append(result);
+    }
+
+    void drop(final KeptResult result) {
+        registration.counts.resultsDropped++;
+        remove(result);
+    }
+
     void reply(final KeptResult result) {
+        if (result.delivery != null) {
+            result.delivery.offerTo(result.replyTo);
+            return;
+        }
         final boolean sent = send(result);
         if (result.unsent == sent) {
             result.unsent = !sent;
@@ -96,10 +133,17 @@ final class ResultStore {
                 .requestSlot(result.requestSlot)
                 .end(result.end)
                 .putBody(result.body, 0, result.body.length);
-        return registration.output.sendToCaller(
-                result.replyTo,
-                buffer,
-                MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength());
+        final ResultAttributes attributes = result.attributes;
+        if (attributes == ResultAttributes.NONE && result.transferLength == 0) {
+            return registration.output.sendToCaller(result.replyTo, buffer, message.limit());
+        }
+        close.wrapAndApplyHeader(closeBuffer, 0, header)
+                .transferLength(result.transferLength)
+                .putResult(buffer, 0, message.limit())
+                .contentType(attributes.contentType())
+                .errorType(attributes.errorType())
+                .putLogTail(attributes.logTail(), 0, attributes.logTail().length);
+        return registration.output.sendToCaller(result.replyTo, closeBuffer, close.limit());
     }
 
     /**
@@ -117,11 +161,10 @@ final class ResultStore {
     int poll(final long nowNs) {
         int work = 0;
         while (oldest != null && nowNs - oldest.expiresNs >= 0) {
-            registration.counts.resultsDropped++;
-            remove(oldest);
+            drop(oldest);
             work++;
         }
-        return work + replyWaiting();
+        return work + replyWaiting() + deliveries.poll(nowNs);
     }
 
     /** A few each time: one caller that can't be reached must hold up no other. */
@@ -139,9 +182,10 @@ final class ResultStore {
     }
 
     private void append(final KeptResult result) {
-        bytes += result.body.length + OVERHEAD;
+        bytes += sizeOf(result);
         byToken.put(result.token, result);
         result.older = newest;
+        result.newer = null;
         if (newest == null) {
             oldest = result;
         } else {
@@ -151,12 +195,28 @@ final class ResultStore {
     }
 
     private void remove(final KeptResult result) {
-        byToken.remove(result.token);
-        bytes -= result.body.length + OVERHEAD;
+        unlink(result);
+        if (result.delivery != null) {
+            deliveries.drop(result.delivery);
+        }
         if (result.unsent) {
             unsent--;
             result.unsent = false;
         }
+        result.body = KeptResult.EMPTY;
+        result.attributes = ResultAttributes.NONE;
+        result.older = null;
+        result.newer = free;
+        free = result;
+    }
+
+    private static int sizeOf(final KeptResult result) {
+        return result.body.length + result.attributes.logTail().length + OVERHEAD;
+    }
+
+    private void unlink(final KeptResult result) {
+        byToken.remove(result.token);
+        bytes -= sizeOf(result);
         if (result.older == null) {
             oldest = result.newer;
         } else {
@@ -167,9 +227,5 @@ final class ResultStore {
         } else {
             result.newer.older = result.older;
         }
-        result.body = KeptResult.EMPTY;
-        result.older = null;
-        result.newer = free;
-        free = result;
     }
 }

@@ -2,6 +2,7 @@ package io.berth.worker.protocol;
 
 import io.berth.schemas.payload.BookingRefusedEncoder;
 import io.berth.schemas.payload.MessageHeaderEncoder;
+import io.berth.schemas.payload.PayloadWantedEncoder;
 import io.berth.schemas.payload.RefuseReason;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunRefusedEncoder;
@@ -10,6 +11,8 @@ import io.berth.schemas.payload.RunStatusEncoder;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.BookingMark;
 import io.berth.wire.Crc32c;
+import io.berth.wire.PayloadLimits;
+import java.util.function.LongSupplier;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -29,6 +32,7 @@ final class RunAdmission {
     /** A power of two. */
     private static final int REMEMBERED_REFUSALS = 1_024;
 
+    final Arrivals arrivals;
     private final Registration registration;
     private final PlacementVerifier verifier;
     private final EventSender events;
@@ -44,6 +48,7 @@ final class RunAdmission {
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final RunStatusEncoder status = new RunStatusEncoder();
+    private final PayloadWantedEncoder wanted = new PayloadWantedEncoder();
     private final RunRefusedEncoder refused = new RunRefusedEncoder();
     private final BookingRefusedEncoder bookingRefused = new BookingRefusedEncoder();
 
@@ -58,7 +63,8 @@ final class RunAdmission {
             final ResultStore results,
             final HeldSandboxes table,
             final SandboxSupervisor supervisor,
-            final Bookings bookings) {
+            final Bookings bookings,
+            final LongSupplier random) {
         this.registration = registration;
         this.verifier = verifier;
         this.events = events;
@@ -66,17 +72,18 @@ final class RunAdmission {
         this.table = table;
         this.supervisor = supervisor;
         this.bookings = bookings;
+        arrivals = new Arrivals(registration, table, supervisor, this, random);
     }
 
-    void onRun(final long nowNs, final long replyTo, final RunDecoder run) {
-        if (isMalformed(run)) {
+    void onRun(final long nowNs, final long replyTo, final RunDecoder run, final RunInput input) {
+        if (isMalformed(run, input)) {
             registration.counts.malformed++;
             refuse(replyTo, run, RefuseReason.MALFORMED);
             return;
         }
         final RunSlot slot = table.slot(run.sandboxId(), run.sandboxSlot());
         if (isOfItsBooking(run, slot) && slot.booking.placement.isOf(run)) {
-            onBookedRun(nowNs, replyTo, run, slot);
+            onBookedRun(nowNs, replyTo, run, input, slot);
             return;
         }
         if (!verifier.verify(run)) {
@@ -96,7 +103,7 @@ final class RunAdmission {
         registration.tokenSeen(run.token());
         if (isOfItsBooking(run, slot)) {
             slot.booking.placement.remember(run); // certified anew with another key
-            onBookedRun(nowNs, replyTo, run, slot);
+            onBookedRun(nowNs, replyTo, run, input, slot);
             return;
         }
         if (slot != null && answerRepeat(replyTo, run, slot)) {
@@ -104,7 +111,7 @@ final class RunAdmission {
         }
         final RefuseReason refusal = refusalFor(nowNs, run, slot);
         if (refusal == RefuseReason.NONE) {
-            supervisor.begin(nowNs, slot, replyTo, run);
+            admit(nowNs, replyTo, run, input, slot);
         } else {
             refuseToAll(replyTo, run, slot, refusal);
         }
@@ -112,14 +119,18 @@ final class RunAdmission {
 
     /** A run under a booking that has begun (rules 45 and 49). */
     private void onBookedRun(
-            final long nowNs, final long replyTo, final RunDecoder run, final RunSlot slot) {
+            final long nowNs,
+            final long replyTo,
+            final RunDecoder run,
+            final RunInput input,
+            final RunSlot slot) {
         final Booking booking = slot.booking;
         final long number = run.sequence();
         if (number > booking.lastRun) {
             final RefuseReason refusal = refusalFor(nowNs, run, slot);
             if (refusal == RefuseReason.NONE) {
                 results.acknowledge(run.invocationId(), run.token()); // of the run before
-                supervisor.begin(nowNs, slot, replyTo, run);
+                admit(nowNs, replyTo, run, input, slot);
             } else {
                 bookings.end(booking);
                 refuseBooked(replyTo, run, refusal, booking.lastRun);
@@ -133,13 +144,34 @@ final class RunAdmission {
         }
     }
 
+    /** Nothing speaks against the run. It begins if its payload is here, and room for a result. */
+    private void admit(
+            final long nowNs,
+            final long replyTo,
+            final RunDecoder run,
+            final RunInput input,
+            final RunSlot slot) {
+        if (results.deliveries.holdsBack(slot) && !input.isTransferred()) {
+            return; // its caller repeats it
+        }
+        if (input.isAwaited()) {
+            send(replyTo, wanted(arrivals.open(nowNs, replyTo, slot, input.open, run)));
+            return;
+        }
+        final int limit = registration.settings.maxPayloadLength();
+        final boolean takesChunks = input.open != null || registration.output.takesChunks(replyTo);
+        slot.output.begin(input, takesChunks ? limit : Math.min(limit, PayloadLimits.INLINE));
+        supervisor.begin(nowNs, slot, replyTo, run, input);
+        arrivals.end(slot);
+    }
+
     /** Whether a run of the same placement has begun here. */
     private static boolean isOfItsBooking(final RunDecoder run, final RunSlot slot) {
         return slot != null && slot.booking.token == run.token();
     }
 
-    private boolean isMalformed(final RunDecoder run) {
-        return !isWhole(run)
+    private boolean isMalformed(final RunDecoder run, final RunInput input) {
+        return !isWhole(run, input.open == null ? 0 : input.open.transferLength())
                 || run.token() == 0
                 || run.timeoutNs() <= 0
                 || isBooked(run) && run.sequence() <= 0;
@@ -149,12 +181,13 @@ final class RunAdmission {
         return BookingMark.isBooking(run.payloadLength());
     }
 
-    /** Whether all of the payload is there, unchanged (rule 22). */
-    private boolean isWhole(final RunDecoder run) {
+    /** Whether all of the payload is there, unchanged, or is all in chunks (rule 22). */
+    private boolean isWhole(final RunDecoder run, final long inChunks) {
         final int length = run.bodyLength();
         final int start = run.limit() + RunDecoder.bodyHeaderLength();
-        return length <= registration.settings.maxPayloadLength()
-                && (length == run.payloadLength() || isBooked(run))
+        return (inChunks == 0 || length == 0 && inChunks > PayloadLimits.INLINE)
+                && length + inChunks <= registration.settings.maxPayloadLength()
+                && (length + inChunks == run.payloadLength() || isBooked(run))
                 && crc.compute(run.buffer(), start, length) == run.checksum();
     }
 
@@ -201,6 +234,9 @@ final class RunAdmission {
     private void answerRunning(final long replyTo, final RunDecoder run, final RunSlot slot) {
         registration.counts.repeats++;
         slot.replyTo = replyTo;
+        if (slot.output.parts != null) {
+            slot.output.parts.offerTo(replyTo);
+        }
         answer(replyTo, run, RefuseReason.NONE);
     }
 
@@ -321,6 +357,17 @@ final class RunAdmission {
                 .encodedLength();
     }
 
+    private int wanted(final Arrival arrival) {
+        return wanted.wrapAndApplyHeader(buffer, 0, header)
+                .transferId(arrival.id)
+                .token(arrival.run.token())
+                .sequence(arrival.run.sequence())
+                .received(arrival.window.received())
+                .upTo(arrival.window.upTo())
+                .requestSlot(arrival.run.requestSlot())
+                .encodedLength();
+    }
+
     private int refused(final RunDecoder run, final RefuseReason reason) {
         return refused.wrapAndApplyHeader(buffer, 0, header)
                 .invocationId(run.invocationId())
@@ -345,11 +392,16 @@ final class RunAdmission {
     }
 
     boolean isAnswering() {
-        return waitingCount > 0;
+        return waitingCount > 0 || arrivals.isPressed() || results.deliveries.isPressed();
     }
 
-    int poll() {
-        int work = 0;
+    /** Whether payloads or results are under way in chunks. */
+    boolean isTransferring() {
+        return !arrivals.isEmpty() || !results.deliveries.isEmpty();
+    }
+
+    int poll(final long nowNs) {
+        int work = arrivals.poll(nowNs);
         for (int tries = Math.min(waitingCount, TRIES_PER_POLL); tries > 0; tries--) {
             final WaitingAnswer answer = waiting[waitingHead];
             final int tail = (waitingHead + waitingCount) % MAX_WAITING;
@@ -367,7 +419,7 @@ final class RunAdmission {
         return work;
     }
 
-    /** A RunRefused or RunStatus that could not be sent yet. */
+    /** An answer that could not be sent yet. */
     private static final class WaitingAnswer {
         private final MutableDirectBuffer message = new ExpandableArrayBuffer();
         private long replyTo;

@@ -10,12 +10,18 @@ final class RunSlot extends Timed {
         TIME_LIMIT,
         CANCEL,
         STOP,
-        DRAIN
+        DRAIN,
+        /** Its stream is above the limit. */
+        TOO_LARGE
     }
 
     final Sandbox sandbox;
     final int index;
     final Booking booking = new Booking(this);
+    final RunOutput output = new RunOutput();
+
+    /** The payload that is on its way here, null: none. */
+    Arrival arrival;
 
     /** Highest token that has begun, or was refused or revoked. */
     long lastToken;
@@ -66,5 +72,10 @@ final class RunSlot extends Timed {
 
     boolean isHeld() {
         return heldToken() != 0;
+    }
+
+    /** Whether a payload is on its way here under this token. */
+    boolean isReceiving(final long token) {
+        return arrival != null && arrival.run.token() == token;
     }
 }

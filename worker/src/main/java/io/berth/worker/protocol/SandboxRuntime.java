@@ -29,9 +29,17 @@ public interface SandboxRuntime {
     /**
      * Runs an invocation that has begun; answered by {@link WorkerProtocol#onRunEnded}.
      *
-     * @param run valid during the call, with its payload unread.
+     * @param run its placement, valid during the call. Its body is not to be read.
+     * @param input its payload and attributes, valid during the call.
      */
-    void run(RunDecoder run);
+    void run(RunDecoder run, RunInput input);
+
+    /**
+     * So many more bytes of what {@link SandboxListener#onResultPart} was given have gone on, and
+     * the run may write as many again. For runtimes that stream.
+     */
+    default void resultTaken(
+            final long sandboxId, final int sandboxSlot, final long token, final int bytes) {}
 
     /** Asks a run to end. It is over only when {@link WorkerProtocol#onRunEnded} says so. */
     void interrupt(long sandboxId, int sandboxSlot, long token);

@@ -129,7 +129,12 @@ final class SandboxSupervisor {
 
     // ---- runs
 
-    void begin(final long nowNs, final RunSlot slot, final long replyTo, final RunDecoder run) {
+    void begin(
+            final long nowNs,
+            final RunSlot slot,
+            final long replyTo,
+            final RunDecoder run,
+            final RunInput input) {
         slot.lastToken = run.token();
         slot.lastRefusal = io.berth.schemas.payload.RefuseReason.NONE;
         slot.runningToken = run.token();
@@ -147,7 +152,7 @@ final class SandboxSupervisor {
             bookings.began(nowNs, slot, run);
         }
         registration.observer.onBegun(run, slot.sandbox.functionId);
-        runtime.run(run);
+        runtime.run(run, input);
     }
 
     void runEnded(
@@ -171,13 +176,12 @@ final class SandboxSupervisor {
 
     private void end(
             final long nowNs, final RunSlot slot, final boolean returned, final byte[] result) {
-        final boolean fits = result.length <= registration.settings.maxPayloadLength();
-        final RunEnd end = endOf(slot.cause, returned && fits);
+        final RunEnd end = endOf(slot.cause, returned);
         if (slot.stuck) { // its caller has been answered
             registration.observer.onEnded(
-                    slot.runningToken, slot.runNumber(), end, bodyOf(slot.cause, KeptResult.EMPTY));
+                    slot.runningToken, slot.runNumber(), end, bodyOf(slot, KeptResult.EMPTY));
         } else {
-            final byte[] body = fits ? bodyOf(slot.cause, result) : tooLarge(result);
+            final byte[] body = bodyOf(slot, result);
             registration.observer.onEnded(slot.runningToken, slot.runNumber(), end, body);
             results.put(nowNs, slot, end, body);
         }
@@ -207,7 +211,7 @@ final class SandboxSupervisor {
     }
 
     /** Asks a run to end. The first cause stays: it says how the run will have ended. */
-    private void interrupt(final long nowNs, final RunSlot slot, final RunSlot.Cause cause) {
+    void interrupt(final long nowNs, final RunSlot slot, final RunSlot.Cause cause) {
         if (slot.cause != RunSlot.Cause.NONE) {
             return;
         }
@@ -353,7 +357,7 @@ final class SandboxSupervisor {
         }
         final boolean wasStuck = slot.sandbox.isStuck();
         final RunEnd told = endOf(slot.cause, false);
-        final byte[] body = bodyOf(slot.cause, KeptResult.EMPTY);
+        final byte[] body = bodyOf(slot, KeptResult.EMPTY);
         registration.observer.onStuck(slot.runningToken, slot.runNumber(), told, body);
         // The caller need not wait for what may never end; the slot stays held until it does.
         results.put(nowNs, slot, told, body);
@@ -391,7 +395,7 @@ final class SandboxSupervisor {
         return switch (cause) {
             case NONE -> ok ? RunEnd.COMPLETED : RunEnd.FAILED;
             case CANCEL -> RunEnd.CANCELLED;
-            case DRAIN -> RunEnd.FAILED;
+            case DRAIN, TOO_LARGE -> RunEnd.FAILED;
             case TIME_LIMIT, STOP -> RunEnd.TIMED_OUT;
         };
     }
@@ -405,20 +409,13 @@ final class SandboxSupervisor {
         };
     }
 
-    private static byte[] bodyOf(final RunSlot.Cause cause, final byte[] result) {
-        return switch (cause) {
+    private static byte[] bodyOf(final RunSlot slot, final byte[] result) {
+        return switch (slot.cause) {
             case NONE -> result;
+            case TOO_LARGE -> slot.output.tooLarge();
             case DRAIN -> "the worker was stopped".getBytes(StandardCharsets.UTF_8);
             case CANCEL, TIME_LIMIT, STOP -> KeptResult.EMPTY;
         };
-    }
-
-    private byte[] tooLarge(final byte[] result) {
-        return ("result of "
-                        + result.length
-                        + " bytes is above the limit of "
-                        + registration.settings.maxPayloadLength())
-                .getBytes(StandardCharsets.UTF_8);
     }
 
     private void count(final RunEnd end) {

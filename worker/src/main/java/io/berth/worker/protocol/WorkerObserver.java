@@ -41,6 +41,9 @@ public interface WorkerObserver {
      */
     default void onBegun(final RunDecoder run, final long functionId) {}
 
+    /** A run writes the next bytes for a caller that reads a stream. Its end has the last ones. */
+    default void onStreamed(final long token, final byte[] part) {}
+
     /**
      * A run ignores its interrupt: its caller is told this, and its slot stays held.
      *

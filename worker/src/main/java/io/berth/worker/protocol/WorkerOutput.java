@@ -35,6 +35,16 @@ public interface WorkerOutput {
      */
     boolean sendToCaller(long replyTo, DirectBuffer message, int length);
 
+    /** Whether the caller reads schema version 2, so that its result may come in chunks. */
+    default boolean takesChunks(final long replyTo) {
+        return false;
+    }
+
+    /** Whether it is worth making a chunk for the caller now. */
+    default boolean hasRoomFor(final long replyTo) {
+        return true;
+    }
+
     /** The cluster session has given no answer for too long: close it and connect again. */
     void reconnect();
 

@@ -1,7 +1,5 @@
 package io.berth.worker.protocol;
 
-import io.berth.schemas.payload.ResultAckDecoder;
-import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelRunDecoder;
 import io.berth.schemas.protocol.HelloRejectedDecoder;
@@ -17,7 +15,7 @@ import io.berth.schemas.protocol.StopSandboxDecoder;
 import io.berth.schemas.protocol.WorkerAckDecoder;
 import io.berth.schemas.protocol.WorkerUnknownDecoder;
 import io.berth.schemas.protocol.WorkerWelcomeDecoder;
-import io.berth.wire.StructureCheck;
+import io.berth.wire.ResultAttributes;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
@@ -51,6 +49,8 @@ public final class WorkerProtocol implements SandboxListener {
     private final Bookings bookings;
     private final SandboxSupervisor supervisor;
     private final RunAdmission admission;
+    private final CallerMessages callers;
+    private final ResultIntake intake;
     private final ReportSender reports;
     private final Registrar registrar;
     private final DrainPlan drain;
@@ -73,14 +73,8 @@ public final class WorkerProtocol implements SandboxListener {
     private final WorkerUnknownDecoder unknown = new WorkerUnknownDecoder();
     private final LongLeaseDecoder longLease = new LongLeaseDecoder();
 
-    private final StructureCheck payloadStructure = StructureCheck.payload();
-    private final io.berth.schemas.payload.MessageHeaderDecoder payloadHeader =
-            new io.berth.schemas.payload.MessageHeaderDecoder();
-    private final RunDecoder run = new RunDecoder();
-    private final ResultAckDecoder resultAck = new ResultAckDecoder();
-
     /**
-     * @param random for incarnations and nonces; need not be secret, must differ between processes.
+     * @param random for incarnations, nonces and ids of transfers, which are not to be guessed.
      */
     public WorkerProtocol(
             final WorkerSettings settings,
@@ -92,7 +86,7 @@ public final class WorkerProtocol implements SandboxListener {
     }
 
     /**
-     * @param random for incarnations and nonces; need not be secret, must differ between processes.
+     * @param random for incarnations, nonces and ids of transfers, which are not to be guessed.
      * @param observer told of every incarnation, sandbox and run.
      */
     public WorkerProtocol(
@@ -105,13 +99,22 @@ public final class WorkerProtocol implements SandboxListener {
         this.random = random;
         registration = new Registration(settings, output, observer);
         events = new EventSender(registration);
-        results = new ResultStore(registration);
+        results = new ResultStore(registration, runtime, random);
         use = new UseSender(registration);
         bookings = new Bookings(registration, events, table, use);
         supervisor = new SandboxSupervisor(registration, runtime, events, results, table, bookings);
         admission =
                 new RunAdmission(
-                        registration, verifier, events, results, table, supervisor, bookings);
+                        registration,
+                        verifier,
+                        events,
+                        results,
+                        table,
+                        supervisor,
+                        bookings,
+                        random);
+        callers = new CallerMessages(admission, results);
+        intake = new ResultIntake(observer, runtime, supervisor, results.deliveries);
         reports = new ReportSender(registration, events, table);
         resync = new Resync(registration, events, bookings);
         filter = new CommandFilter(registration, resync);
@@ -172,7 +175,8 @@ public final class WorkerProtocol implements SandboxListener {
             case RevokeTokenDecoder.TEMPLATE_ID -> {
                 if (filter.isNextCommand(nowNs, buffer, offset)) {
                     revoke.wrapAndApplyHeader(buffer, offset, header);
-                    supervisor.revoke(revoke.sandboxId(), revoke.sandboxSlot(), revoke.token());
+                    admission.arrivals.revoke(
+                            revoke.sandboxId(), revoke.sandboxSlot(), revoke.token());
                 }
             }
             case CancelRunDecoder.TEMPLATE_ID -> {
@@ -313,19 +317,8 @@ public final class WorkerProtocol implements SandboxListener {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (payloadStructure.check(buffer, offset, length) != StructureCheck.OK) {
+        if (!callers.read(nowNs, replyTo, buffer, offset, length)) {
             onMalformed();
-            return;
-        }
-        switch (payloadHeader.wrap(buffer, offset).templateId()) {
-            case RunDecoder.TEMPLATE_ID ->
-                    admission.onRun(
-                            nowNs, replyTo, run.wrapAndApplyHeader(buffer, offset, payloadHeader));
-            case ResultAckDecoder.TEMPLATE_ID -> {
-                resultAck.wrapAndApplyHeader(buffer, offset, payloadHeader);
-                results.acknowledge(resultAck.invocationId(), resultAck.token());
-            }
-            default -> onMalformed(); // not for a worker
         }
     }
 
@@ -359,7 +352,25 @@ public final class WorkerProtocol implements SandboxListener {
             final long token,
             final boolean returned,
             final byte[] result) {
-        supervisor.runEnded(nowNs, sandboxId, sandboxSlot, token, returned, result);
+        final byte[] last =
+                intake.onLast(table.slot(sandboxId, sandboxSlot), token, returned, result);
+        supervisor.runEnded(nowNs, sandboxId, sandboxSlot, token, returned, last);
+    }
+
+    @Override
+    public void onResultAttributes(
+            final long sandboxId, final int slot, final long token, final ResultAttributes said) {
+        intake.onAttributes(table.slot(sandboxId, slot), token, said);
+    }
+
+    @Override
+    public void onResultPart(
+            final long nowNs,
+            final long sandboxId,
+            final int slot,
+            final long token,
+            final byte[] part) {
+        intake.onPart(nowNs, table.slot(sandboxId, slot), token, part);
     }
 
     // ---- from the process
@@ -378,7 +389,7 @@ public final class WorkerProtocol implements SandboxListener {
                 supervisor.poll(nowNs)
                         + bookings.poll(nowNs)
                         + results.poll(nowNs)
-                        + admission.poll();
+                        + admission.poll(nowNs);
         if (supervisor.stuckSandboxes() > 0 && registration.lease.isLongOver(nowNs)) {
             drain.haltStuck();
             return work + 1;
@@ -408,8 +419,8 @@ public final class WorkerProtocol implements SandboxListener {
                         && results.allSent()
                         && !admission.isAnswering()
                         && !reports.isSending();
-        final long pollNs =
-                quiet ? Math.max(QUIET_POLL_NS, registration.untilPulseNs(nowNs)) : BUSY_POLL_NS;
+        final long restNs = admission.isTransferring() ? 0 : registration.untilPulseNs(nowNs);
+        final long pollNs = quiet ? Math.max(QUIET_POLL_NS, restNs) : BUSY_POLL_NS;
         return supervisor.untilDueNs(nowNs, bookings.untilDueNs(nowNs, Math.min(mostNs, pollNs)));
     }
 
@@ -493,6 +504,11 @@ public final class WorkerProtocol implements SandboxListener {
 
     public long keptResultBytes() {
         return results.bytes();
+    }
+
+    /** Memory of payloads that are being put together, or were a short while ago. */
+    public long arrivingBytes() {
+        return admission.arrivals.bytes();
     }
 
     // ---- turns

@@ -1,6 +1,7 @@
 package io.berth.worker.protocol;
 
 import io.berth.wire.Drafts;
+import io.berth.wire.PayloadLimits;
 import java.util.function.Consumer;
 
 /**
@@ -84,7 +85,7 @@ public record WorkerSettings(
         public long resultKeptNs = 30_000 * MS;
         public long resultBudgetBytes = 64L << 20;
         public long unansweredNs = 6_000 * MS;
-        public int maxPayloadLength = 65_536;
+        public int maxPayloadLength = PayloadLimits.WHOLE;
         public int maxPendingEvents = 65_536;
         public String labels = "";
     }

@@ -7,6 +7,7 @@ import io.berth.transport.AdaptiveSpin;
 import io.berth.wire.BookingMark;
 import io.berth.wire.SplitMix;
 import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.protocol.SandboxRuntime;
 import java.nio.file.Path;
@@ -172,16 +173,15 @@ public final class SandboxHost implements SandboxRuntime {
     }
 
     @Override
-    public void run(final RunDecoder run) {
+    public void run(final RunDecoder run, final RunInput input) {
         final long sandboxId = run.sandboxId();
         final HandlerSandbox handler = handlers.get(sandboxId);
         if (handler != null) {
-            final byte[] payload = new byte[run.bodyLength()];
-            run.getBody(payload, 0, payload.length);
+            final byte[] payload = input.takePayload();
             handler.invoke(run.token(), run.invocationId(), idOf(run), run.timeoutNs(), payload);
             hasHandedOver = true;
         } else if (synthetic.holds(sandboxId)) {
-            synthetic.run(run);
+            synthetic.run(run, input);
         } else {
             notices.stopped(sandboxId);
         }

@@ -1,6 +1,7 @@
 package io.berth.worker.sandbox;
 
 import io.berth.schemas.payload.RunDecoder;
+import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxListener;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
@@ -48,10 +49,10 @@ public final class SyntheticSandboxes {
         timers.arm(sandbox, clock.nanoTime());
     }
 
-    void run(final RunDecoder message) {
-        final DirectBuffer payload = message.buffer();
-        final int offset = message.limit() + RunDecoder.bodyHeaderLength();
-        final int length = message.bodyLength();
+    void run(final RunDecoder message, final RunInput input) {
+        final DirectBuffer payload = input.payload();
+        final int offset = input.payloadOffset();
+        final int length = input.payloadLength();
         final Run run = sandboxes.get(message.sandboxId()).runs[message.sandboxSlot()];
         final long runTimeNs = SyntheticPayload.runTimeNs(payload, offset, length);
         run.token = message.token();

@@ -5,6 +5,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.Publication;
 import io.berth.client.transport.PayloadChannels;
+import io.berth.client.transport.StreamPair;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -23,7 +24,12 @@ final class PayloadPair {
     private boolean failed;
     long lastUsedNs;
 
-    PayloadPair(final Image image, final Aeron aeron, final String endpoint, final long nowNs) {
+    PayloadPair(
+            final StreamPair kind,
+            final Image image,
+            final Aeron aeron,
+            final String endpoint,
+            final long nowNs) {
         this.id = image.correlationId();
         this.image = image;
         this.aeron = aeron;
@@ -32,8 +38,9 @@ final class PayloadPair {
         try {
             registrationId =
                     aeron.asyncAddExclusivePublication(
-                            PayloadChannels.answerPublication(endpoint, image.correlationId()),
-                            PayloadChannels.ANSWER_STREAM_ID);
+                            PayloadChannels.answerPublication(
+                                    kind, endpoint, image.correlationId()),
+                            kind.toClient);
         } catch (final RuntimeException ignored) {
             failed = true; // a caller that asked for no way back gets no answer
         }
@@ -60,6 +67,13 @@ final class PayloadPair {
             return wasConnected || nowNs - madeNs > CONNECT_NS;
         }
         return position == Publication.CLOSED || position == Publication.MAX_POSITION_EXCEEDED;
+    }
+
+    /** False only if a send would meet back pressure. */
+    boolean hasRoom() {
+        return publication == null
+                || publication.availableWindow() > 0
+                || !publication.isConnected();
     }
 
     void close() {

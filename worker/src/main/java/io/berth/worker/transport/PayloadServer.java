@@ -1,45 +1,20 @@
 package io.berth.worker.transport;
 
 import io.aeron.Aeron;
-import io.aeron.Image;
-import io.aeron.Subscription;
-import io.aeron.logbuffer.FragmentHandler;
-import io.aeron.logbuffer.Header;
-import io.berth.client.transport.BoundedAssembler;
 import io.berth.client.transport.PayloadChannels;
+import io.berth.client.transport.StreamPair;
 import io.berth.worker.protocol.WorkerProtocol;
-import java.util.ArrayDeque;
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
-/**
- * Takes payloads and gives results: a subscription at the worker's endpoint and, for each caller, a
- * response channel, so that nothing is ever sent to an address that a caller names (rule 41). At
- * most {@code maxPairs} callers at a time; the least recently used makes room. One thread.
- */
+/** Takes payloads and gives results, small messages before chunks (rule 42). One thread. */
 public final class PayloadServer implements AutoCloseable {
     /** Callers at a time, by default. */
     public static final int DEFAULT_MAX_PAIRS = 64;
 
-    private static final int FRAGMENT_LIMIT = 32;
-
-    private final Aeron aeron;
-    private final WorkerProtocol protocol;
     private final NanoClock clock;
-    private final String endpoint;
-    private final int maxPairs;
-    private final Subscription subscription;
-    private final BoundedAssembler assembler =
-            new BoundedAssembler(this::onMessage, this::onTooLong);
-    private final FragmentHandler fragments = this::onFragment;
-    private final ArrayDeque<Image> arrived = new ArrayDeque<>();
-    private final ArrayDeque<Image> departed = new ArrayDeque<>();
-    private final Long2ObjectHashMap<PayloadPair> pairs = new Long2ObjectHashMap<>();
-
-    private long evictions;
-    private long tooLong;
+    private final PayloadPairs small;
+    private final PayloadPairs bulk;
 
     /**
      * @param endpoint IP literal and port; the next port is the control port of the answers.
@@ -51,120 +26,54 @@ public final class PayloadServer implements AutoCloseable {
             final NanoClock clock,
             final String endpoint,
             final int maxPairs) {
-        this.aeron = aeron;
-        this.maxPairs = maxPairs;
-        this.protocol = protocol;
         this.clock = clock;
-        this.endpoint = endpoint;
-        subscription =
-                aeron.addSubscription(
-                        PayloadChannels.runSubscription(endpoint),
-                        PayloadChannels.RUN_STREAM_ID,
-                        arrived::addLast,
-                        departed::addLast);
+        small = new PayloadPairs(StreamPair.SMALL, aeron, protocol, clock, endpoint, maxPairs);
+        bulk = new PayloadPairs(StreamPair.BULK, aeron, protocol, clock, endpoint, maxPairs);
     }
 
     /** Takes what has arrived. @return how much that was. */
     public int poll() {
-        for (Image image = departed.pollFirst(); image != null; image = departed.pollFirst()) {
-            remove(pairs.get(image.correlationId()));
-        }
-        for (Image image = arrived.pollFirst(); image != null; image = arrived.pollFirst()) {
-            add(image);
-        }
-        return subscription.poll(fragments, FRAGMENT_LIMIT);
+        return small.poll() + bulk.poll();
     }
 
-    /**
-     * @return callers that have a way back.
-     */
+    /** Callers that have a way back. */
     public int pairs() {
-        return pairs.size();
+        return small.pairs();
     }
 
-    /**
-     * @return callers that had to make room for others.
-     */
+    /** Callers that had to make room for others. */
     public long evictions() {
-        return evictions;
+        return small.evictions();
     }
 
-    /**
-     * @return messages given up in the middle, as no message is that long.
-     */
+    /** Messages given up in the middle, as no message is that long. */
     long tooLong() {
-        return tooLong;
+        return small.tooLong() + bulk.tooLong();
     }
 
     boolean send(final long replyTo, final DirectBuffer message, final int length) {
-        final PayloadPair pair = pairs.get(replyTo);
+        final PayloadPair pair = find(replyTo);
         return pair == null || pair.send(clock.nanoTime(), message, length);
+    }
+
+    boolean takesChunks(final long replyTo) {
+        final PayloadPair pair = find(replyTo);
+        return pair != null && PayloadChannels.versionOf(pair.image) > 1;
+    }
+
+    boolean hasRoomFor(final long replyTo) {
+        final PayloadPair pair = find(replyTo);
+        return pair == null || pair.hasRoom();
     }
 
     @Override
     public void close() {
-        pairs.values().forEach(PayloadPair::close);
-        pairs.clear();
-        CloseHelper.quietClose(subscription);
+        small.close();
+        bulk.close();
     }
 
-    // ---- callers come and go
-
-    private void add(final Image image) {
-        if (image.isClosed()) {
-            return;
-        }
-        if (pairs.size() >= maxPairs) {
-            evictLeastRecentlyUsed();
-        }
-        pairs.put(image.correlationId(), new PayloadPair(image, aeron, endpoint, clock.nanoTime()));
-    }
-
-    private void evictLeastRecentlyUsed() {
-        PayloadPair oldest = null;
-        for (final PayloadPair pair : pairs.values()) {
-            if (oldest == null || pair.lastUsedNs - oldest.lastUsedNs < 0) {
-                oldest = pair;
-            }
-        }
-        if (oldest != null) {
-            evictions++;
-            oldest.image.reject("too many callers: the least recently used makes room");
-            remove(oldest);
-        }
-    }
-
-    private void remove(final PayloadPair pair) {
-        if (pair != null) {
-            pair.close();
-            pairs.remove(pair.id);
-            assembler.freeSession(pair.image.sessionId());
-        }
-    }
-
-    // ---- messages
-
-    private void onFragment(
-            final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        // Who had to make room is not heard any more: there is no way back to it.
-        if (pairs.containsKey(((Image) header.context()).correlationId())) {
-            assembler.onFragment(buffer, offset, length, header);
-        }
-    }
-
-    private void onTooLong() {
-        tooLong++;
-        protocol.onMalformed();
-    }
-
-    private void onMessage(
-            final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        final long nowNs = clock.nanoTime();
-        final long replyTo = ((Image) header.context()).correlationId();
-        final PayloadPair pair = pairs.get(replyTo);
-        if (pair != null) {
-            pair.lastUsedNs = nowNs;
-        }
-        protocol.onCallerMessage(nowNs, replyTo, buffer, offset, length);
+    private PayloadPair find(final long replyTo) {
+        final PayloadPair pair = small.find(replyTo);
+        return pair == null ? bulk.find(replyTo) : pair;
     }
 }

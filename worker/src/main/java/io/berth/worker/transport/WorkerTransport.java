@@ -58,6 +58,16 @@ public final class WorkerTransport implements WorkerOutput {
         return payloads.send(replyTo, message, length);
     }
 
+    @Override
+    public boolean takesChunks(final long replyTo) {
+        return payloads.takesChunks(replyTo);
+    }
+
+    @Override
+    public boolean hasRoomFor(final long replyTo) {
+        return payloads.hasRoomFor(replyTo);
+    }
+
     /**
      * Tells the balancer why a sandbox did not start; no part of the protocol, which goes on
      * without it. @return whether it left.

@@ -116,7 +116,7 @@ class BookedRunAllocationTest implements WorkerOutput, SandboxRuntime {
     }
 
     @Override
-    public void run(final RunDecoder begins) {
+    public void run(final RunDecoder begins, final RunInput input) {
         begun++;
     }
 

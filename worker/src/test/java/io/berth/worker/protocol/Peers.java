@@ -373,4 +373,9 @@ public final class Peers {
         worker.onCallerMessage(
                 nowNs, replyTo, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
     }
+
+    /** Hands the runtime a Run that came alone. */
+    public static void begin(final SandboxRuntime runtime, final RunDecoder run) {
+        runtime.run(run, new RunInput().wrap(run));
+    }
 }

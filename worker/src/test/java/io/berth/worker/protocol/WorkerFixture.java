@@ -466,7 +466,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     }
 
     @Override
-    public void run(final RunDecoder run) {
+    public void run(final RunDecoder run, final RunInput input) {
         runtime.add("run " + run.sandboxId() + " " + run.token());
         begun.add(new Begun(run.sandboxId(), run.token(), run.sequence()));
     }

@@ -88,7 +88,8 @@ class ExitingFunctionTest {
                             SandboxKind.HANDLER,
                             "exits",
                             "Exits.jar#example.Exits"));
-            sandboxes.run(
+            Peers.begin(
+                    sandboxes,
                     Peers.run(1, 0, 10, 110, 60_000_000_000L, new UnsafeBuffer(new byte[1]), 0, 1));
             while (host.gone.getCount() > 0) {
                 if (sandboxes.poll(System.nanoTime(), host) == 0) {

@@ -152,7 +152,8 @@ class HandlerSandboxTest implements SandboxListener {
     void shouldNotBeginWhatIsPastItsTimeLimitWhenItsTurnComes() {
         start(SOURCE);
         final byte[] payload = "hello".getBytes(StandardCharsets.UTF_8);
-        host.run(Peers.run(1, 0, 10, 110, 0, new UnsafeBuffer(payload), 0, payload.length));
+        Peers.begin(
+                host, Peers.run(1, 0, 10, 110, 0, new UnsafeBuffer(payload), 0, payload.length));
         await(() -> heard.size() == 2);
         assertEquals("ended 1 10 false interrupted", heard.get(1));
         run(11, "nothing");
@@ -295,7 +296,8 @@ class HandlerSandboxTest implements SandboxListener {
 
     private void run(final long token, final String payload) {
         final byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
-        host.run(
+        Peers.begin(
+                host,
                 Peers.run(
                         1,
                         0,

@@ -55,7 +55,7 @@ class SyntheticSandboxesTest implements SandboxListener {
         started();
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[8]);
         payload.putLong(0, 777, ByteOrder.LITTLE_ENDIAN);
-        host.run(Peers.run(1, 0, 10, 1, 1_000, payload, 0, 8));
+        Peers.begin(host, Peers.run(1, 0, 10, 1, 1_000, payload, 0, 8));
         at(nowNs + 776);
         assertEquals(List.of(), heard);
         at(nowNs + 1);
@@ -70,7 +70,7 @@ class SyntheticSandboxesTest implements SandboxListener {
         payload.putStringWithoutLengthAscii(10, SyntheticPayload.ECHO);
         payload.putLong(994, 4_711);
         final RunDecoder run = Peers.run(1, 0, 10, 1, 1_000, payload, 2, 1_000);
-        host.run(run);
+        Peers.begin(host, run);
         final byte[] sent = new byte[1_000];
         payload.getBytes(2, sent);
         // What the buffer holds later is another call's.
@@ -86,7 +86,7 @@ class SyntheticSandboxesTest implements SandboxListener {
     void shouldFailOnALongPayloadThatAsksForNothing() {
         started();
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[SyntheticPayload.MIN_ECHO_LENGTH]);
-        host.run(Peers.run(1, 0, 10, 1, 1_000, payload, 0, payload.capacity()));
+        Peers.begin(host, Peers.run(1, 0, 10, 1, 1_000, payload, 0, payload.capacity()));
         at(nowNs);
         assertEquals(List.of("ended 1 10 false"), heard);
     }
@@ -146,7 +146,7 @@ class SyntheticSandboxesTest implements SandboxListener {
         heard.clear();
         for (int i = 1; i <= 300; i++) {
             final byte[] text = SyntheticPayload.encode((i * 7919) % 301, false);
-            host.run(Peers.run(i, 0, i, i, 1_000, new UnsafeBuffer(text), 0, text.length));
+            Peers.begin(host, Peers.run(i, 0, i, i, 1_000, new UnsafeBuffer(text), 0, text.length));
         }
         at(nowNs + 400_000);
         final List<String> expected = new ArrayList<>();
@@ -174,7 +174,8 @@ class SyntheticSandboxesTest implements SandboxListener {
 
     private void run(final long token, final String payload) {
         final byte[] bytes = payload.getBytes(StandardCharsets.US_ASCII);
-        host.run(Peers.run(1, 0, token, 1, 1_000, new UnsafeBuffer(bytes), 0, bytes.length));
+        Peers.begin(
+                host, Peers.run(1, 0, token, 1, 1_000, new UnsafeBuffer(bytes), 0, bytes.length));
     }
 
     private void at(final long newNowNs) {

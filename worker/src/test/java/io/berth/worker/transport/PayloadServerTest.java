@@ -12,6 +12,7 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.berth.client.transport.PayloadChannels;
+import io.berth.client.transport.StreamPair;
 import io.berth.schemas.payload.MessageHeaderDecoder;
 import io.berth.schemas.payload.MessageHeaderEncoder;
 import io.berth.schemas.payload.RefuseReason;
@@ -23,8 +24,10 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.schemas.protocol.WorkerHelloDecoder;
 import io.berth.transport.FreePorts;
+import io.berth.wire.PayloadLimits;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.Peers;
+import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxRuntime;
 import io.berth.worker.protocol.WorkerOutput;
 import io.berth.worker.protocol.WorkerProtocol;
@@ -49,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class PayloadServerTest {
     private static final long WAIT_NS = 20_000_000_000L;
-    private static final int MAX_PAYLOAD = PayloadChannels.MAX_BODY_LENGTH;
+    private static final int MAX_PAYLOAD = PayloadLimits.INLINE;
 
     @TempDir private Path directory;
     private MediaDriver driver;
@@ -267,10 +270,9 @@ class PayloadServerTest {
         public void stopSandbox(final long sandboxId) {}
 
         @Override
-        public void run(final RunDecoder run) {
+        public void run(final RunDecoder run, final RunInput input) {
             token = run.token();
-            body = new byte[run.bodyLength()];
-            run.getBody(body, 0, body.length);
+            body = input.takePayload();
         }
 
         @Override
@@ -325,7 +327,8 @@ class PayloadServerTest {
                             PayloadChannels.ANSWER_STREAM_ID);
             requests =
                     aeron.addExclusivePublication(
-                            PayloadChannels.runPublication(endpoint, answersIn.registrationId()),
+                            PayloadChannels.runPublication(
+                                    StreamPair.SMALL, endpoint, answersIn.registrationId()),
                             PayloadChannels.RUN_STREAM_ID);
             polled.add(this);
         }

@@ -1,0 +1,184 @@
+package io.berth.client;
+
+import io.berth.wire.PayloadLimits;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.util.Objects;
+import org.agrona.DirectBuffer;
+
+/**
+ * The result of a call as the function writes it. Read it as an {@link InputStream}, or without a
+ * blocked thread by {@link #onReady} and {@link #poll}. What is not read holds the function back;
+ * at most 256 KiB wait here. Any thread.
+ *
+ * <p>A stream is never silently short: unless the function returned and all its bytes came, {@link
+ * #read} throws after the last byte, and {@link #result} says why.
+ */
+public final class ResultStream extends InputStream {
+    private static final byte[] EMPTY = new byte[0];
+
+    private final InvocationFuture result;
+    private final Runnable hasRoom;
+    private final Object lock = new Object();
+    private byte[] bytes = EMPTY;
+    private int start;
+    private int end;
+    private boolean isClosed;
+    private volatile String contentType = "";
+    private volatile int version;
+    private volatile Runnable listener = () -> {};
+
+    /**
+     * @param hasRoom wakes the client, which may have been waiting for the reader.
+     */
+    ResultStream(final InvocationFuture result, final Runnable hasRoom) {
+        this.result = result;
+        this.hasRoom = hasRoom;
+        result.whenComplete((ended, cancelled) -> signal());
+    }
+
+    /**
+     * How the call ended. It completes when the last byte has arrived here, so read first. Its
+     * payload is empty, or the text of a function error, which may follow a part of the stream.
+     */
+    public InvocationFuture result() {
+        return result;
+    }
+
+    /** As the function has named it, empty: it has not. Known with the first byte, or the end. */
+    public String contentType() {
+        return contentType;
+    }
+
+    /** The published version that runs, 0: $LATEST. Known with the first byte. */
+    public int version() {
+        return version;
+    }
+
+    /**
+     * @param ready runs once now, then on the client's thread whenever bytes or the end have come.
+     *     Must be short.
+     */
+    public void onReady(final Runnable ready) {
+        listener = ready;
+        ready.run();
+    }
+
+    /** Takes all bytes that are here; an empty array if there are none. Never blocks. */
+    public byte[] poll() {
+        synchronized (lock) {
+            final byte[] part = start == end ? EMPTY : new byte[end - start];
+            take(part, 0, part.length);
+            return part;
+        }
+    }
+
+    /** Whether the call has ended, in whichever way, and every byte was taken. */
+    public boolean isEnded() {
+        return result.isDone() && available() == 0;
+    }
+
+    @Override
+    public int available() {
+        synchronized (lock) {
+            return end - start;
+        }
+    }
+
+    @Override
+    public int read() throws IOException {
+        final byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    }
+
+    /**
+     * @throws IOException if the call has failed; its cause is the {@link InvocationException}.
+     */
+    @Override
+    public int read(final byte[] into, final int offset, final int length) throws IOException {
+        Objects.checkFromIndexSize(offset, length, into.length);
+        synchronized (lock) {
+            while (length > 0 && start == end && !isClosed && !result.isDone()) {
+                await();
+            }
+            if (isClosed || result.isCompletedExceptionally()) {
+                throw new IOException("the stream is closed");
+            }
+            if (length == 0 || start < end) {
+                return take(into, offset, Math.min(length, end - start));
+            }
+        }
+        if (result.join().isOk()) {
+            return -1;
+        }
+        final InvocationException failure = new InvocationException(result.join());
+        throw new IOException(failure.getMessage(), failure);
+    }
+
+    /** Drops what is not read, and cancels the call unless it has ended. */
+    @Override
+    public void close() {
+        result.requestCancel();
+        synchronized (lock) {
+            isClosed = true;
+            poll();
+            lock.notifyAll();
+        }
+    }
+
+    void begin(final String type, final int published) {
+        version = published;
+        contentType = type;
+    }
+
+    void add(final DirectBuffer buffer, final int offset, final int length) {
+        synchronized (lock) {
+            if (isClosed) {
+                return;
+            }
+            makeRoom(length);
+            buffer.getBytes(offset, bytes, end, length);
+            end += length;
+        }
+        signal();
+    }
+
+    private void makeRoom(final int length) {
+        if (end + length > bytes.length) {
+            final int wanted = 2 * (end - start) + length;
+            final byte[] room = wanted > bytes.length ? new byte[wanted] : bytes;
+            System.arraycopy(bytes, start, room, 0, end - start);
+            bytes = room;
+            end -= start;
+            start = 0;
+        }
+    }
+
+    private int take(final byte[] into, final int offset, final int length) {
+        if (length > 0) {
+            System.arraycopy(bytes, start, into, offset, length);
+            start += length;
+            if (end - start + length >= PayloadLimits.WINDOW / 4) {
+                hasRoom.run();
+            }
+        }
+        return length;
+    }
+
+    private void await() throws InterruptedIOException {
+        try {
+            lock.wait();
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the result");
+        }
+    }
+
+    private void signal() {
+        synchronized (lock) {
+            lock.notifyAll();
+        }
+        listener.run();
+    }
+}

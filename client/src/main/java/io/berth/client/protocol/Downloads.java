@@ -1,0 +1,223 @@
+package io.berth.client.protocol;
+
+import io.berth.schemas.payload.ChunkDecoder;
+import io.berth.schemas.payload.ResultDecoder;
+import io.berth.schemas.payload.ResultOfferDecoder;
+import io.berth.schemas.payload.RunEnd;
+import io.berth.wire.PayloadLimits;
+import io.berth.wire.ReceiveWindow;
+import io.berth.wire.ResultAttributes;
+import io.berth.wire.TransferCodec;
+import java.util.ArrayList;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Results that come in chunks: handed on as a stream, or put together (rules 42 and 43). */
+final class Downloads {
+    /** A credit so often keeps the result at its worker, and shows it a new way here. */
+    private static final long HEARTBEAT_NS = 1_000_000_000L;
+
+    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+
+    /** One result. */
+    static final class Download extends Transfer {
+        private final ReceiveWindow window = new ReceiveWindow();
+        private int wholeLength;
+
+        /** Null: a stream, or it waits for memory. */
+        private UnsafeBuffer whole;
+
+        private long heardNs;
+        private long toldNs;
+
+        Download(final RequestSlot slot) {
+            super(slot);
+        }
+    }
+
+    private final ClientOutput output;
+    private final long silenceNs;
+    private final ArrayList<Download> underWay = new ArrayList<>();
+    private final Long2ObjectHashMap<Download> byId = new Long2ObjectHashMap<>();
+    private final TransferCodec codec = new TransferCodec();
+    private long bytes;
+    private long wakeNs = Alarm.NEVER;
+
+    Downloads(final ClientOutput output, final ClientSettings settings) {
+        this.output = output;
+        silenceNs = settings.resultWaitNs();
+    }
+
+    long nextWakeNs() {
+        return wakeNs;
+    }
+
+    /**
+     * @return whether the offer makes sense.
+     */
+    boolean onOffer(final long nowNs, final RequestSlot slot, final ResultOfferDecoder offer) {
+        if (of(slot) != null) {
+            heard(nowNs, slot.download);
+            return true;
+        }
+        final boolean isStream = slot.call.request.wantsStream();
+        if (offer.wholeLength() > PayloadLimits.WHOLE
+                || isStream != (offer.wholeLength() == 0)
+                || byId.containsKey(offer.transferId())) {
+            return false;
+        }
+        final Download download = new Download(slot);
+        download.id = offer.transferId();
+        download.wholeLength = (int) offer.wholeLength();
+        slot.download = download;
+        slot.payloadLeft = true;
+        underWay.add(download);
+        byId.put(download.id, download);
+        heard(nowNs, download);
+        if (isStream) {
+            download.call.hasStreamed = true;
+            output.resultBegins(
+                    download.call.attachment, offer.contentType(), download.call.outcome.version());
+        }
+        return true;
+    }
+
+    /**
+     * @return whether the chunk is sound.
+     */
+    boolean onChunk(final long nowNs, final ChunkDecoder chunk) {
+        if (!codec.isWhole(chunk)) {
+            return false;
+        }
+        final Download download = byId.get(chunk.transferId());
+        if (download == null || download.isOver()) {
+            return true;
+        }
+        heard(nowNs, download);
+        final int at = download.window.received();
+        final int fresh = download.window.take(chunk);
+        final int offset = TransferCodec.offsetOfLast(fresh, chunk);
+        if (fresh > 0 && download.whole != null) {
+            download.whole.putBytes(at, chunk.buffer(), offset, fresh);
+        } else if (fresh > 0) {
+            output.resultPart(download.call.attachment, chunk.buffer(), offset, fresh);
+        }
+        return true;
+    }
+
+    /**
+     * The worker tells the end of the run in the slot.
+     *
+     * @param transferred bytes that it has sent in chunks.
+     * @return whether all of them are here: a result is never short.
+     */
+    boolean conclude(
+            final RequestSlot slot,
+            final ResultDecoder result,
+            final long transferred,
+            final ResultAttributes attributes) {
+        final Call call = slot.call;
+        final Download download = of(slot);
+        final int received = download == null ? 0 : download.window.received();
+        final boolean isCutShort =
+                result.end() == RunEnd.TIMED_OUT || result.end() == RunEnd.CANCELLED;
+        if (!isCutShort && received != transferred
+                || download != null && received < download.wholeLength) {
+            return false;
+        }
+        call.outcome.attributes = attributes;
+        call.outcome.whole = download == null ? null : download.whole;
+        if (call.request.wantsStream() && result.end() == RunEnd.COMPLETED) {
+            call.outcome.whole = NOTHING;
+            slot.payloadLeft = true;
+            if (download == null) {
+                output.resultBegins(
+                        call.attachment, attributes.contentType(), call.outcome.version());
+            }
+            if (result.bodyLength() > 0) {
+                final int offset = result.limit() + ResultDecoder.bodyHeaderLength();
+                output.resultPart(call.attachment, result.buffer(), offset, result.bodyLength());
+            }
+        }
+        return true;
+    }
+
+    int poll(final long nowNs, final CallQueue queue) {
+        for (int i = underWay.size() - 1; i >= 0; i--) {
+            final Download download = underWay.get(i);
+            if (!download.isOver() && nowNs - download.heardNs >= silenceNs) {
+                queue.endHere(nowNs, download.call, EndReason.RESULT_LOST);
+            }
+            if (download.isOver()) {
+                underWay.remove(i);
+                byId.remove(download.id);
+                bytes -= download.whole == null ? 0 : download.wholeLength;
+                download.whole = null;
+            }
+        }
+        wakeNs = underWay.isEmpty() ? Alarm.NEVER : nowNs + Transfer.LOOK_NS;
+        int work = 0;
+        boolean hasRoom = true;
+        for (int i = 0; i < underWay.size(); i++) {
+            final Download download = underWay.get(i);
+            hasRoom = hasRoom && provide(download); // in the order in which they came
+            if (!download.isOver()) {
+                allow(download);
+                work += tell(nowNs, download);
+            }
+        }
+        return work;
+    }
+
+    private boolean provide(final Download download) {
+        if (download.whole == null && download.wholeLength > 0) {
+            if (bytes + download.wholeLength > PayloadLimits.REASSEMBLY) {
+                return false;
+            }
+            download.whole = new UnsafeBuffer(new byte[download.wholeLength]);
+            bytes += download.wholeLength;
+        }
+        return true;
+    }
+
+    private void allow(final Download download) {
+        final ReceiveWindow window = download.window;
+        final int ahead = window.received() + PayloadLimits.WINDOW;
+        if (download.whole != null) {
+            window.allow(Math.min(download.wholeLength, ahead));
+        } else if (download.wholeLength == 0 && window.runsLow()) {
+            final int room = ahead - output.resultUnread(download.call.attachment);
+            if (room - window.upTo() >= PayloadLimits.CHUNK) {
+                window.allow(Math.min(PayloadLimits.STREAMED, room));
+            }
+        }
+    }
+
+    private int tell(final long nowNs, final Download download) {
+        if (!download.window.isCreditDue() && nowNs - download.toldNs < HEARTBEAT_NS) {
+            return 0;
+        }
+        final int length = codec.credit(download.id, download.window);
+        if (!output.sendBulk(download.slot.placement, codec.buffer(), length)) {
+            wakeNs = Long.MIN_VALUE;
+            return 0;
+        }
+        download.window.creditDue(false);
+        download.toldNs = nowNs;
+        return 1;
+    }
+
+    private void heard(final long nowNs, final Download download) {
+        download.heardNs = nowNs;
+        download.window.creditDue(true);
+        wakeNs = Long.MIN_VALUE;
+        if (download.slot.loggedEnd != null) {
+            download.slot.resultLimitNs = Alarm.after(nowNs, silenceNs);
+        }
+    }
+
+    private static Download of(final RequestSlot slot) {
+        return slot.download == null || slot.download.isOver() ? null : slot.download;
+    }
+}

@@ -1,0 +1,149 @@
+package io.berth.client.protocol;
+
+import io.berth.schemas.payload.CreditDecoder;
+import io.berth.schemas.payload.PayloadWantedDecoder;
+import io.berth.wire.PayloadLimits;
+import io.berth.wire.SendWindow;
+import io.berth.wire.TransferCodec;
+import java.util.ArrayList;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * How a payload leaves: in a Run, in an OpenRun, or in chunks after that (rule 42). Until its last
+ * chunk has left, a call has certainly not run.
+ */
+final class Uploads {
+    /** Small messages have their turn after so many chunks. */
+    private static final int CHUNKS_PER_POLL = 2;
+
+    private static final byte[] EMPTY = new byte[0];
+
+    /** A payload that is too long for one message. */
+    static final class Upload extends Transfer {
+        private final SendWindow window = new SendWindow();
+        private boolean isWanted;
+        private boolean isForOldWorker;
+
+        Upload(final RequestSlot slot) {
+            super(slot);
+        }
+    }
+
+    private final ClientOutput output;
+    private final ArrayList<Upload> underWay = new ArrayList<>();
+    private final TransferCodec codec = new TransferCodec();
+    private final UnsafeBuffer view = new UnsafeBuffer(EMPTY);
+    private int turn;
+    private long wakeNs = Alarm.NEVER;
+
+    Uploads(final ClientOutput output) {
+        this.output = output;
+    }
+
+    long nextWakeNs() {
+        return wakeNs;
+    }
+
+    /** Sends the placement in the slot as its worker can read it. @return whether it left. */
+    boolean sendRun(final RequestSlot slot) {
+        final Call call = slot.call;
+        final int version = call.request.fitsRun() ? 1 : output.versionOf(slot.placement);
+        if (call.request.isLarge()) {
+            if (slot.upload == null || slot.upload.isOver()) {
+                slot.upload = new Upload(slot);
+                underWay.add(slot.upload);
+            }
+            slot.upload.isForOldWorker = version == 1;
+            wakeNs = Long.MIN_VALUE;
+        } else if (version == 1) {
+            return output.sendRun(slot.placement, call.attachment);
+        }
+        return version > 1
+                && output.sendOpenRun(slot.placement, call.attachment, call.request, call.callId);
+    }
+
+    void onWanted(final long nowNs, final RequestSlot slot, final PayloadWantedDecoder message) {
+        final Upload upload = slot.upload;
+        if (upload != null
+                && !upload.isOver()
+                && !upload.isWanted
+                && message.received() < upload.call.request.payloadLength()) {
+            upload.isWanted = true;
+            upload.id = message.transferId();
+            upload.window.begin(nowNs, (int) message.received(), message.upTo());
+            wakeNs = Long.MIN_VALUE;
+        }
+    }
+
+    void onCredit(final CreditDecoder credit) {
+        for (int i = 0; i < underWay.size(); i++) {
+            final Upload upload = underWay.get(i);
+            if (upload.isWanted && upload.id == credit.transferId()) {
+                upload.window.onCredit(credit);
+                wakeNs = Long.MIN_VALUE;
+            }
+        }
+    }
+
+    /** The run in the slot has begun, so the worker lacks nothing. */
+    void onBegun(final RequestSlot slot) {
+        underWay.remove(slot.upload);
+    }
+
+    int poll(final long nowNs, final CallQueue queue) {
+        for (int i = underWay.size() - 1; i >= 0; i--) {
+            final Upload upload = underWay.get(i);
+            if (upload.isOver()) {
+                underWay.remove(i);
+            } else if (!upload.slot.payloadLeft) {
+                endIfInVain(nowNs, upload, queue);
+            }
+        }
+        wakeNs = underWay.isEmpty() ? Alarm.NEVER : nowNs + Transfer.LOOK_NS;
+        int work = 0;
+        for (int left = underWay.size(); left > 0 && work < CHUNKS_PER_POLL; left--) {
+            turn = (turn + 1) % underWay.size();
+            final Upload upload = underWay.get(turn);
+            if (upload.isWanted
+                    && !upload.isOver()
+                    && upload.slot.phase != RequestSlot.Phase.REFUSED) {
+                output.viewPayload(upload.call.attachment, view);
+                work += sendChunk(nowNs, upload);
+                view.wrap(EMPTY);
+            }
+        }
+        return work;
+    }
+
+    private static void endIfInVain(final long nowNs, final Upload upload, final CallQueue queue) {
+        final Call call = upload.call;
+        if (upload.isForOldWorker) {
+            final Rejection rejection = call.outcome.rejection;
+            rejection.tooLarge(call.request.payloadLength(), PayloadLimits.INLINE);
+            rejection.problem = "upgrade the worker at " + upload.slot.placement.endpoint;
+            queue.endHere(nowNs, call, EndReason.PAYLOAD_TOO_LARGE);
+        } else if (nowNs >= call.beginByNs) {
+            queue.endHere(nowNs, call, EndReason.DEADLINE);
+        }
+    }
+
+    private int sendChunk(final long nowNs, final Upload upload) {
+        final int length = upload.window.next(nowNs, view.capacity());
+        if (length == SendWindow.NOTHING) {
+            return 0;
+        }
+        wakeNs = Long.MIN_VALUE;
+        final RequestSlot slot = upload.slot;
+        if (!output.hasBulkRoom(slot.placement)) {
+            return 0;
+        }
+        final int position = upload.window.position();
+        final int encoded = codec.chunk(upload.id, position, view, position, length);
+        if (!output.sendBulk(slot.placement, codec.buffer(), encoded)) {
+            return 0;
+        }
+        upload.window.sent(nowNs, length);
+        slot.payloadLeft |= position + length == upload.call.request.payloadLength();
+        return 1;
+    }
+}

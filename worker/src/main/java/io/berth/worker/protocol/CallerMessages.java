@@ -1,0 +1,70 @@
+package io.berth.worker.protocol;
+
+import io.berth.schemas.payload.ChunkDecoder;
+import io.berth.schemas.payload.CreditDecoder;
+import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.schemas.payload.OpenRunDecoder;
+import io.berth.schemas.payload.ResultAckDecoder;
+import io.berth.schemas.payload.RunDecoder;
+import io.berth.wire.StructureCheck;
+import org.agrona.DirectBuffer;
+
+/** Reads what callers say. */
+final class CallerMessages {
+    private final RunAdmission admission;
+    private final ResultStore results;
+    private final StructureCheck structure = StructureCheck.payload();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final RunDecoder run = new RunDecoder();
+    private final OpenRunDecoder open = new OpenRunDecoder();
+    private final ResultAckDecoder ack = new ResultAckDecoder();
+    private final ChunkDecoder chunk = new ChunkDecoder();
+    private final CreditDecoder credit = new CreditDecoder();
+    private final RunInput input = new RunInput();
+
+    CallerMessages(final RunAdmission admission, final ResultStore results) {
+        this.admission = admission;
+        this.results = results;
+    }
+
+    /**
+     * @return whether the message is sound, and one for a worker.
+     */
+    boolean read(
+            final long nowNs,
+            final long replyTo,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        switch (structure.templateOf(buffer, offset, length)) {
+            case RunDecoder.TEMPLATE_ID -> {
+                input.wrap(run.wrapAndApplyHeader(buffer, offset, header));
+                admission.onRun(nowNs, replyTo, run, input);
+            }
+            case OpenRunDecoder.TEMPLATE_ID -> {
+                open.wrapAndApplyHeader(buffer, offset, header);
+                final int inner = open.limit() + OpenRunDecoder.runHeaderLength();
+                if (structure.templateOf(buffer, inner, open.runLength())
+                        != RunDecoder.TEMPLATE_ID) {
+                    return false;
+                }
+                input.wrap(run.wrapAndApplyHeader(buffer, inner, header)).open = open;
+                admission.onRun(nowNs, replyTo, run, input);
+            }
+            case ResultAckDecoder.TEMPLATE_ID -> {
+                ack.wrapAndApplyHeader(buffer, offset, header);
+                results.acknowledge(ack.invocationId(), ack.token());
+            }
+            case ChunkDecoder.TEMPLATE_ID ->
+                    admission.arrivals.onChunk(
+                            nowNs, replyTo, chunk.wrapAndApplyHeader(buffer, offset, header));
+            case CreditDecoder.TEMPLATE_ID ->
+                    results.deliveries.onCredit(
+                            nowNs, replyTo, credit.wrapAndApplyHeader(buffer, offset, header));
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,218 @@
+package io.berth.worker.protocol;
+
+import io.berth.schemas.payload.CreditDecoder;
+import io.berth.schemas.payload.MessageHeaderEncoder;
+import io.berth.schemas.payload.ResultOfferEncoder;
+import io.berth.schemas.payload.RunEnd;
+import io.berth.wire.PayloadLimits;
+import io.berth.wire.SendWindow;
+import io.berth.wire.TransferCodec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.function.LongSupplier;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Results that leave in chunks (rules 42 and 43): streams, and whole ones too long for a message.
+ * The end of the run is told only when the caller has confirmed the last byte.
+ */
+final class Deliveries {
+    /** Small messages have their turn after so many chunks. */
+    private static final int CHUNKS_PER_POLL = 2;
+
+    /** Above the budget, a result whose caller was silent for so long makes room. */
+    private static final long FORSAKEN_NS = 3_000_000_000L;
+
+    /** Above so many budgets even results that are being fetched are dropped. */
+    private static final int MOST_BUDGETS = 4;
+
+    private final Registration registration;
+    private final SandboxRuntime runtime;
+    private final ResultStore results;
+    private final LongSupplier random;
+    private final ArrayList<Delivery> underWay = new ArrayList<>();
+    private final Long2ObjectHashMap<Delivery> byId = new Long2ObjectHashMap<>();
+    private final TransferCodec codec = new TransferCodec();
+    private final UnsafeBuffer view = new UnsafeBuffer(KeptResult.EMPTY);
+    private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final ResultOfferEncoder offer = new ResultOfferEncoder();
+
+    /** Of runs that have ended. One that goes on is held back by its window. */
+    private long bytes;
+
+    private int turn;
+    private boolean isPressed;
+
+    Deliveries(
+            final Registration registration,
+            final SandboxRuntime runtime,
+            final ResultStore results,
+            final LongSupplier random) {
+        this.registration = registration;
+        this.runtime = runtime;
+        this.results = results;
+        this.random = random;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    boolean isEmpty() {
+        return underWay.isEmpty();
+    }
+
+    /** Whether more may be ready to leave. */
+    boolean isPressed() {
+        return isPressed;
+    }
+
+    /** Above the budget a slot makes no further result before its last one has left. */
+    boolean holdsBack(final RunSlot slot) {
+        return slot.output.undelivered > 0 && bytes > registration.settings.resultBudgetBytes();
+    }
+
+    /** Offers it to the caller of the run in its slot. */
+    void open(final long nowNs, final Delivery delivery) {
+        delivery.id = random.getAsLong();
+        while (byId.containsKey(delivery.id)) {
+            delivery.id++;
+        }
+        delivery.heardNs = nowNs;
+        delivery.window.begin(nowNs, 0, 0);
+        delivery.offerTo(delivery.slot.replyTo);
+        byId.put(delivery.id, delivery);
+        underWay.add(delivery);
+    }
+
+    /** The run in the slot has this end: takes from it what does not go in one message. */
+    void conclude(final long nowNs, final RunSlot slot, final KeptResult result) {
+        Delivery delivery = slot.output.wantsStream ? slot.output.parts : null;
+        slot.output.parts = null;
+        if (slot.output.wantsStream && result.end == RunEnd.FAILED) {
+            result.body =
+                    Arrays.copyOf(result.body, Math.min(result.body.length, PayloadLimits.INLINE));
+        } else if (delivery != null && result.end == RunEnd.COMPLETED) {
+            delivery.append(result.body);
+            result.body = KeptResult.EMPTY;
+        } else if (delivery != null) {
+            drop(delivery); // a time limit or a cancel waits for no reader
+            return;
+        } else if (result.body.length > PayloadLimits.INLINE) {
+            delivery = new Delivery(slot);
+            delivery.bytes = result.body;
+            delivery.length = result.body.length;
+            result.body = KeptResult.EMPTY;
+            open(nowNs, delivery);
+        }
+        if (delivery != null) {
+            result.transferLength = delivery.length;
+            result.delivery = delivery;
+            delivery.end = result;
+            slot.output.undelivered++;
+            bytes += delivery.bytes.length;
+            if (delivery.isConfirmed()) {
+                drop(delivery);
+            }
+        }
+    }
+
+    void drop(final Delivery delivery) {
+        underWay.remove(delivery);
+        byId.remove(delivery.id);
+        if (delivery.end != null) {
+            delivery.end.delivery = null;
+            delivery.slot.output.undelivered--;
+            bytes -= delivery.bytes.length;
+        }
+    }
+
+    void onCredit(final long nowNs, final long replyTo, final CreditDecoder credit) {
+        final Delivery delivery = byId.get(credit.transferId());
+        if (delivery == null) {
+            return;
+        }
+        delivery.isAskedFor = true;
+        delivery.chunksTo = replyTo;
+        delivery.heardNs = nowNs;
+        final int before = delivery.window.confirmed();
+        delivery.window.onCredit(credit);
+        final int taken = delivery.window.confirmed() - before;
+        if (delivery.end != null) {
+            results.renew(nowNs, delivery.end);
+            if (delivery.isConfirmed()) {
+                drop(delivery);
+                results.reply(delivery.end);
+            }
+        } else if (taken > 0) {
+            runtime.resultTaken(
+                    delivery.slot.sandbox.id, delivery.slot.index, delivery.token, taken);
+        }
+    }
+
+    int poll(final long nowNs) {
+        makeRoom(nowNs);
+        isPressed = false;
+        int work = 0;
+        for (int left = underWay.size(); left > 0 && work < CHUNKS_PER_POLL; left--) {
+            turn = (turn + 1) % underWay.size();
+            final Delivery delivery = underWay.get(turn);
+            work += sendOffer(delivery) + sendChunk(nowNs, delivery);
+        }
+        return work;
+    }
+
+    /** The newest go first: the others are further on their way. */
+    private void makeRoom(final long nowNs) {
+        final long budget = registration.settings.resultBudgetBytes();
+        for (int i = underWay.size() - 1; i >= 0 && bytes > budget; i--) {
+            final Delivery delivery = underWay.get(i);
+            if (delivery.end != null
+                    && (nowNs - delivery.heardNs >= FORSAKEN_NS || bytes / MOST_BUDGETS > budget)) {
+                results.drop(delivery.end);
+            }
+        }
+    }
+
+    private int sendOffer(final Delivery delivery) {
+        if (!delivery.isOfferDue) {
+            return 0;
+        }
+        isPressed = true;
+        offer.wrapAndApplyHeader(buffer, 0, header)
+                .transferId(delivery.id)
+                .token(delivery.token)
+                .sequence(delivery.sequence)
+                .wholeLength(delivery.isStream ? 0 : delivery.length)
+                .requestSlot(delivery.requestSlot)
+                .contentType(delivery.contentType);
+        delivery.isOfferDue =
+                !registration.output.sendToCaller(delivery.replyTo, buffer, offer.limit());
+        return delivery.isOfferDue ? 0 : 1;
+    }
+
+    private int sendChunk(final long nowNs, final Delivery delivery) {
+        final int length = delivery.window.next(nowNs, delivery.length);
+        if (length == SendWindow.NOTHING || !delivery.isAskedFor) {
+            return 0;
+        }
+        isPressed = true;
+        if (!registration.output.hasRoomFor(delivery.chunksTo)) {
+            return 0;
+        }
+        final int position = delivery.window.position();
+        view.wrap(delivery.bytes);
+        final int encoded =
+                codec.chunk(delivery.id, position, view, position - delivery.base, length);
+        view.wrap(KeptResult.EMPTY);
+        if (!registration.output.sendToCaller(delivery.chunksTo, codec.buffer(), encoded)) {
+            return 0;
+        }
+        delivery.window.sent(nowNs, length);
+        return 1;
+    }
+}

@@ -1,0 +1,78 @@
+package io.berth.worker.protocol;
+
+import io.berth.wire.ResultAttributes;
+import java.util.Arrays;
+
+/** Takes what runs write, within the limit of their caller: to stream it, or to put it together. */
+final class ResultIntake {
+    private final WorkerObserver observer;
+    private final SandboxRuntime runtime;
+    private final SandboxSupervisor supervisor;
+    private final Deliveries deliveries;
+
+    ResultIntake(
+            final WorkerObserver observer,
+            final SandboxRuntime runtime,
+            final SandboxSupervisor supervisor,
+            final Deliveries deliveries) {
+        this.observer = observer;
+        this.runtime = runtime;
+        this.supervisor = supervisor;
+        this.deliveries = deliveries;
+    }
+
+    void onAttributes(final RunSlot slot, final long token, final ResultAttributes attributes) {
+        if (runs(slot, token)) {
+            slot.output.attributes = attributes;
+        }
+    }
+
+    void onPart(final long nowNs, final RunSlot slot, final long token, final byte[] part) {
+        if (!runs(slot, token) || slot.cause != RunSlot.Cause.NONE || part.length == 0) {
+            return;
+        }
+        final RunOutput output = slot.output;
+        output.written += part.length;
+        if (output.written > output.limit) {
+            supervisor.interrupt(nowNs, slot, RunSlot.Cause.TOO_LARGE);
+            return;
+        }
+        if (output.parts == null) {
+            output.parts = new Delivery(slot);
+            if (output.wantsStream) {
+                deliveries.open(nowNs, output.parts);
+            }
+        }
+        output.parts.append(part);
+        if (output.wantsStream) {
+            observer.onStreamed(token, part);
+        } else {
+            runtime.resultTaken(slot.sandbox.id, slot.index, token, part.length);
+        }
+    }
+
+    /**
+     * The run is over.
+     *
+     * @return its result, or of a stream the last part.
+     */
+    byte[] onLast(final RunSlot slot, final long token, final boolean returned, final byte[] last) {
+        if (!runs(slot, token) || slot.cause != RunSlot.Cause.NONE) {
+            return last;
+        }
+        final RunOutput output = slot.output;
+        final byte[] rest = last == null ? KeptResult.EMPTY : last;
+        output.written = (returned ? output.written : 0) + rest.length;
+        if (output.written > output.limit) {
+            slot.cause = RunSlot.Cause.TOO_LARGE;
+        } else if (returned && output.parts != null && !output.wantsStream) {
+            output.parts.append(rest);
+            return Arrays.copyOf(output.parts.bytes, output.parts.length);
+        }
+        return rest;
+    }
+
+    private static boolean runs(final RunSlot slot, final long token) {
+        return slot != null && token != 0 && slot.runningToken == token;
+    }
+}
