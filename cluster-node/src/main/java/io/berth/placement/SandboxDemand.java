@@ -5,7 +5,6 @@ import static io.berth.placement.state.RecordTable.NONE;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
-import io.berth.placement.state.Slots;
 
 /**
  * How many sandboxes a function should start: as many as what waits may be granted, without those
@@ -109,10 +108,16 @@ final class SandboxDemand {
                         && freeNs < readyNs
                         && state.isInUse(sandboxes.get(sandbox, SandboxTable.WORKER))
                         && !core.sandboxes.isStale(sandbox)
-                        && !core.bookings.isBooking(state.slots.holder(Slots.of(sandbox, 0)));
+                        && !isBooked(sandbox);
         if (isExpected && freeNs < soonestFreeNs) {
             soonestFreeNs = freeNs;
         }
         return isExpected;
+    }
+
+    /** Its slot may have come free in this very entry. */
+    private boolean isBooked(final int sandbox) {
+        final int slot = state.slots.first(sandbox);
+        return slot != NONE && core.bookings.isBooking(state.slots.holder(slot));
     }
 }
