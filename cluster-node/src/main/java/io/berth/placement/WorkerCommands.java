@@ -14,6 +14,7 @@ import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.SandboxKind;
 
@@ -224,6 +225,10 @@ final class WorkerCommands {
         start.kind = SandboxKind.get((short) functions.get(function, FunctionTable.KIND));
         start.functionName = functions.get(function, FunctionTable.NAME);
         start.code = functions.get(function, FunctionTable.CODE);
+        if (start.kind == SandboxKind.PROCESS) { // code is stored by tenant
+            final int tenant = functions.get(function, FunctionTable.TENANT);
+            start.code = state.tenants.get(tenant, TenantTable.NAME) + "/" + start.code;
+        }
         return start;
     }
 }
