@@ -166,7 +166,7 @@ final class Bookings {
             final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
             core.functionService.runsTook(function, use.runs, use.busyNs);
             core.keepAlive.ranUnderBooking(function);
-            core.observer.ran(sandbox, use.runs, use.busyNs);
+            core.observer.ran(sandbox, booking, use.runs, use.busyNs);
             sandboxes.set(
                     sandbox,
                     SandboxTable.USES,

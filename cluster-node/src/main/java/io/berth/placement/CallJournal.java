@@ -387,11 +387,12 @@ public final class CallJournal {
         }
 
         @Override
-        public void ran(final int sandbox, final long runs, final long sumNs) {
+        public void ran(
+                final int sandbox, final int invocation, final long runs, final long sumNs) {
             if (sumNs < 0) {
                 return;
             }
-            final int invocation = state.sandboxes.invocation(sandbox);
+
             if (invocation != RecordTable.NONE) {
                 noteOf(invocation).runNs = sumNs / runs;
             }

@@ -37,8 +37,11 @@ interface PlacementObserver {
             final long inUse,
             final long allowed) {}
 
-    /** So many runs have ended in the sandbox, which took so long together. */
-    default void ran(final int sandbox, final long runs, final long sumNs) {}
+    /**
+     * So many runs have ended in the sandbox, which took so long together; their invocation may be
+     * -1.
+     */
+    default void ran(final int sandbox, final int invocation, final long runs, final long sumNs) {}
 
     /** What a worker has newly told of all its bookings. */
     default void bookedRuns(final long later, final long completed, final long failed) {}

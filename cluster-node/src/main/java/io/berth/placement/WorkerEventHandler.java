@@ -156,7 +156,7 @@ final class WorkerEventHandler {
         final int sandbox = Slots.sandboxOf(slot);
         final int invocation = state.slots.holder(slot);
         final long token = state.slots.token(slot);
-        core.observer.ran(sandbox, 1, durationNs);
+        core.observer.ran(sandbox, invocation, 1, durationNs);
         if (end == InvocationState.COMPLETED || end == InvocationState.FAILED) {
             core.functionService.runTook(sandboxes.get(sandbox, SandboxTable.FUNCTION), durationNs);
         }

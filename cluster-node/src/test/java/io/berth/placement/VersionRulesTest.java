@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.OperatorRequests.CreateFunction;
+import io.berth.placement.OperatorRequests.SetPerSandbox;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.VersionMessages.ChangeFunction;
@@ -21,6 +22,8 @@ import io.berth.placement.VersionMessages.DeployFunction;
 import io.berth.placement.VersionMessages.FunctionRoute;
 import io.berth.placement.VersionMessages.Guard;
 import io.berth.placement.VersionMessages.VersionPage;
+import io.berth.placement.state.CellIds;
+import io.berth.placement.state.FunctionTable;
 import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -255,5 +258,23 @@ class VersionRulesTest {
                 Cell.ADMIN,
                 1,
                 new FunctionSettings("acme", "f", kind, code, Cell.MS, Cell.MS, 0, memoryMb, 1, 1));
+    }
+
+    @Test
+    void shouldKeepTheSlotsOfASandboxWithItsCode() {
+        final FunctionTable functions = cell.machine.state().functions;
+        final long single = operator.publish(f("a"));
+        operator.say(new SetPerSandbox(Cell.ADMIN, 1, "acme", "f", 8));
+        final long shared = operator.publish(f("a"));
+        assertEquals(1, functions.perSandbox(CellIds.index(single)));
+        assertEquals(8, functions.perSandbox(CellIds.index(shared)));
+        assertEquals(
+                INVALID_ARGUMENT, operator.say(new SetPerSandbox(Cell.ADMIN, 1, "acme", "f:1", 2)));
+        operator.put(f("b"));
+        operator.say(new SetPerSandbox(Cell.ADMIN, 1, "acme", "f", 64));
+        operator.change(ROLL_BACK, "", Route.to(0), 0);
+        assertEquals(8, functions.perSandbox(0));
+        operator.change(ROLL_BACK, "", Route.to(1), 0);
+        assertEquals(1, functions.perSandbox(0));
     }
 }

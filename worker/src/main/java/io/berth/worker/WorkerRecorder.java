@@ -74,6 +74,11 @@ public final class WorkerRecorder implements WorkerObserver {
     }
 
     @Override
+    public void onGivenUp(final long token, final long run, final RunEnd told, final byte[] body) {
+        history.givenUp(token, run, outcomeOf(told), ResultHash.of(body));
+    }
+
+    @Override
     public void onEnded(final long token, final long run, final RunEnd end, final byte[] body) {
         history.ended(token, run, outcomeOf(end), ResultHash.of(body));
     }

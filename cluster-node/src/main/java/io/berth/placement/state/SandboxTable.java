@@ -168,13 +168,6 @@ public final class SandboxTable extends RecordTable {
     }
 
     /**
-     * @return holder; -1: none, or told LOST.
-     */
-    public int invocation(final int index) {
-        return get(index, HELD) == 0 ? NONE : get(index, INVOCATION);
-    }
-
-    /**
      * @return 1: has run before.
      */
     public int used(final int index) {

@@ -101,7 +101,9 @@ final class ReportSender {
             final Sandbox sandbox = table.at(i);
             final SandboxState state = sandbox.state();
             for (final RunSlot slot : sandbox.slots) {
-                add(slot, state);
+                if (slot.index == 0 || slot.lastToken != 0) {
+                    add(slot, state);
+                }
             }
         }
         registration.counts.reports++;

@@ -40,6 +40,9 @@ final class RunSlot extends Timed {
     Cause cause = Cause.NONE;
     boolean stuck;
 
+    /** Its caller has the end of the run, which goes on. */
+    boolean answered;
+
     RunSlot(final Sandbox sandbox, final int index) {
         this.sandbox = sandbox;
         this.index = index;

@@ -20,13 +20,14 @@ final class Sandbox extends Timed {
 
     boolean stopHandedOver;
 
-    /** A run timed out or was stuck here: nothing else may run. */
+    /** A run timed out, was stuck or was given up here: nothing else may run. */
     boolean spent;
 
     /** The stop does not end. */
     boolean stopStuck;
 
     int running;
+
     int listIndexInTable;
 
     Sandbox(final StartSandboxDecoder command, final long nowNs) {
@@ -42,6 +43,16 @@ final class Sandbox extends Timed {
 
     boolean takesRuns() {
         return ready && !stopRequested && !spent;
+    }
+
+    /** Whether a run goes on that was not asked to end. */
+    boolean hasWantedRun() {
+        for (final RunSlot slot : slots) {
+            if (slot.isRunning() && slot.cause == RunSlot.Cause.NONE) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isStuck() {

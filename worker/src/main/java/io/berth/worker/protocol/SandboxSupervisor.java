@@ -144,6 +144,7 @@ final class SandboxSupervisor {
         slot.replyTo = replyTo;
         slot.begunNs = nowNs;
         slot.cause = RunSlot.Cause.NONE;
+        slot.answered = false;
         slot.sandbox.running++;
         runningCount++;
         registration.counts.begun++;
@@ -177,7 +178,7 @@ final class SandboxSupervisor {
     private void end(
             final long nowNs, final RunSlot slot, final boolean returned, final byte[] result) {
         final RunEnd end = endOf(slot.cause, returned);
-        if (slot.stuck) { // its caller has been answered
+        if (slot.answered) {
             registration.observer.onEnded(
                     slot.runningToken, slot.runNumber(), end, bodyOf(slot, KeptResult.EMPTY));
         } else {
@@ -205,6 +206,9 @@ final class SandboxSupervisor {
         slot.runningToken = 0;
         slot.sandbox.running--;
         runningCount--;
+        if (slot.sandbox.spent && !slot.answered && !slot.sandbox.stopRequested) {
+            awaitInterrupted(nowNs, slot.sandbox);
+        }
         if (isBooked) {
             bookings.runEnded(nowNs, slot.booking, end, nowNs - slot.begunNs);
         }
@@ -217,8 +221,45 @@ final class SandboxSupervisor {
         }
         slot.cause = cause;
         bookings.end(slot.booking);
-        deadlines.set(slot, nowNs + registration.settings.stuckAfterNs());
+        if (slot.sandbox.slots.length > 1 && !slot.sandbox.stopRequested) {
+            giveUp(nowNs, slot);
+        }
+        awaitInterrupted(nowNs, slot.sandbox);
         runtime.interrupt(slot.sandbox.id, slot.index, slot.runningToken);
+    }
+
+    /** A run beside others may end only with them, so its caller does not wait (rule 53). */
+    private void giveUp(final long nowNs, final RunSlot slot) {
+        final RunEnd told = endOf(slot.cause, false);
+        final byte[] body = bodyOf(slot, KeptResult.EMPTY);
+        registration.observer.onGivenUp(slot.runningToken, slot.runNumber(), told, body);
+        answerEarly(nowNs, slot, told, body);
+        deadlines.clear(slot);
+        if (!slot.sandbox.spent) {
+            slot.sandbox.spent = true;
+            event(WorkerEventKind.RETIRING, slot.sandbox.id, slot.index, slot.runningToken, 0);
+            endBookings(slot.sandbox);
+        }
+    }
+
+    private void answerEarly(
+            final long nowNs, final RunSlot slot, final RunEnd told, final byte[] body) {
+        if (!slot.answered) {
+            results.put(nowNs, slot, told, body);
+            slot.answered = true;
+        }
+    }
+
+    /** Runs that were asked to end can be stuck only when no other goes on beside them. */
+    private void awaitInterrupted(final long nowNs, final Sandbox sandbox) {
+        if (sandbox.hasWantedRun()) {
+            return;
+        }
+        for (final RunSlot slot : sandbox.slots) {
+            if (slot.isRunning()) {
+                deadlines.set(slot, nowNs + registration.settings.stuckAfterNs());
+            }
+        }
     }
 
     // ---- stops
@@ -360,7 +401,7 @@ final class SandboxSupervisor {
         final byte[] body = bodyOf(slot, KeptResult.EMPTY);
         registration.observer.onStuck(slot.runningToken, slot.runNumber(), told, body);
         // The caller need not wait for what may never end; the slot stays held until it does.
-        results.put(nowNs, slot, told, body);
+        answerEarly(nowNs, slot, told, body);
         slot.stuck = true;
         stuckRuns++;
         recountStuck(slot.sandbox, wasStuck);

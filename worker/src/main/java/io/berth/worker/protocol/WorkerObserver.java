@@ -52,6 +52,15 @@ public interface WorkerObserver {
     default void onStuck(final long token, final long run, final RunEnd told, final byte[] body) {}
 
     /**
+     * A run in a shared sandbox is asked to end: its caller is told this, its slot stays held, and
+     * nothing more begins in the sandbox.
+     *
+     * @param run its number under a booking, else 0.
+     */
+    default void onGivenUp(
+            final long token, final long run, final RunEnd told, final byte[] body) {}
+
+    /**
      * A run has ended.
      *
      * @param run its number under a booking, else 0.

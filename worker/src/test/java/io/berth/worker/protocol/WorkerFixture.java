@@ -106,6 +106,12 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     long epoch;
     long commands;
 
+    /** Of the sandboxes that are started. */
+    int slots = 1;
+
+    /** That runs, their ends and cancels name. */
+    int slot;
+
     WorkerFixture() {
         this(WorkerSettings.defaults("w", "127.0.0.1:4000", 1, 1_024, 100), 42);
     }
@@ -209,7 +215,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
                 1_000 * MS,
                 MS,
                 128,
-                1,
+                slots,
                 SandboxKind.SYNTHETIC,
                 "f",
                 "");
@@ -225,7 +231,8 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     }
 
     void commandCancel(final long sandboxId, final long token) {
-        peers.onCancelRun(nowNs, term, ++egress, WORKER_ID, epoch, ++commands, sandboxId, 0, token);
+        peers.onCancelRun(
+                nowNs, term, ++egress, WORKER_ID, epoch, ++commands, sandboxId, slot, token);
     }
 
     void commandRecall(final long sandboxId, final long token, final long turnMs) {
@@ -263,7 +270,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
         request.invocationId = token + 1_000_000;
         request.token = token;
         request.sandboxId = sandboxId;
-        request.sandboxSlot = 0;
+        request.sandboxSlot = slot;
         request.workerId = WORKER_ID;
         request.incarnation = protocol.incarnation();
         request.timeoutNs = timeoutNs;
@@ -287,7 +294,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     }
 
     void ended(final long sandboxId, final long token) {
-        protocol.onRunEnded(nowNs, sandboxId, 0, token, true, new byte[] {1});
+        protocol.onRunEnded(nowNs, sandboxId, slot, token, true, new byte[] {1});
     }
 
     Reply lastReply() {
