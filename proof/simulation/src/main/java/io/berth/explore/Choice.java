@@ -18,7 +18,7 @@ public record Choice(Kind kind, int a, int b) {
         STARTED,
         /** Its start failed. */
         START_FAILED,
-        /** What runs in it ends. */
+        /** The run in slot {@code b} of worker {@code a} ends, counted over all its sandboxes. */
         END,
         /** Client {@code a} makes its next call. */
         CALL,

@@ -23,6 +23,7 @@ public final class Scenario {
     int sandboxesPerWorker = 1;
     int tenantLimit = 100;
     int warm = 1;
+    int perSandbox = 1;
     int passes = 3;
     int cancels;
     long functionTimeoutNs = 3_000 * MS;
@@ -69,6 +70,11 @@ public final class Scenario {
     Scenario client(final CallSpec... its) {
         calls.add(List.of(its));
         clients = calls.size();
+        return this;
+    }
+
+    Scenario perSandbox(final int slots) {
+        perSandbox = slots;
         return this;
     }
 

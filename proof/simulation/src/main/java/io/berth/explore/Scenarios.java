@@ -118,6 +118,17 @@ public final class Scenarios {
                                     "call.0.0,in.0.0,out.0.0,run.0.0,end.2.0,reply.0.0,call.0.0,"
                                             + "in.2.0,in.0.0,out.0.0,run.0.0,run.0.0")
                             .depth(8),
+                    Scenario.named(
+                                    "shared",
+                                    "three calls want the two slots of a sandbox; one is cancelled or runs too long")
+                            .client(PLAIN, PLAIN)
+                            .client(PLAIN)
+                            .perSandbox(2)
+                            .cancels(1)
+                            .passes(4)
+                            .fault(Fault.CUT, 1)
+                            .after("call.0.0,in.0.0,out.0.0,run.0.0,call.1.0,in.1.0,out.1.0")
+                            .depth(8),
                     Scenario.named("soup", "everything that can go wrong, once each, during a run")
                             .client(SAFE, PLAIN)
                             .client(PLAIN)

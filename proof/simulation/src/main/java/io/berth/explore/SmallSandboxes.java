@@ -50,29 +50,29 @@ final class SmallSandboxes extends WorkerSandboxes {
     }
 
     @Override
-    protected void onRun(final Sandbox sandbox, final long timeoutNs) {
-        world.trace(worker.name, () -> "begins " + SmallClient.text(sandbox.run.token));
-        world.checker.onBegin(worker, sandbox.run);
+    protected void onRun(final Sandbox sandbox, final SandboxRun run, final long timeoutNs) {
+        world.trace(worker.name, () -> "begins " + SmallClient.text(run.token));
+        world.checker.onBegin(worker, run);
     }
 
     @Override
-    protected void onInterrupt(final Sandbox sandbox) {
+    protected void onInterrupt(final Sandbox sandbox, final SandboxRun run) {
         // ends before time passes on
     }
 
-    /** What is told to end has ended before time passes on. */
+    /** What is told to end has ended before time passes on, unless another run is beside it. */
     void endInterrupted() {
         for (final Sandbox sandbox : all()) {
-            if (sandbox.run != null && sandbox.run.interrupted) {
-                end(sandbox);
+            if (sandbox.runs().stream().allMatch(run -> run.interrupted)) {
+                sandbox.runs().forEach(run -> end(sandbox, run.slot));
             }
         }
     }
 
-    /** The run in the sandbox ends. */
-    void end(final Sandbox sandbox) {
-        final SandboxRun run = sandbox.run;
-        sandbox.run = null;
+    /** The run in the slot ends. */
+    void end(final Sandbox sandbox, final int slot) {
+        final SandboxRun run = sandbox.slots[slot];
+        sandbox.slots[slot] = null;
         world.trace(worker.name, () -> SmallClient.text(run.token) + " ends");
         worker.runEnded(run);
     }

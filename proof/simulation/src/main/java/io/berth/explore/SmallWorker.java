@@ -226,7 +226,8 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
 
     @Override
     public boolean sendBookingUse(final DirectBuffer message, final int length) {
-        return !world.scenario.bookings || sendToBalancer(message, length);
+        return !world.scenario.bookings && world.scenario.perSandbox == 1
+                || sendToBalancer(message, length);
     }
 
     @Override

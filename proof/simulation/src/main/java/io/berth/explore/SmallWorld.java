@@ -5,10 +5,12 @@ import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.placement.OperatorRequests.CreateFunction;
 import io.berth.placement.OperatorRequests.InitialiseCell;
+import io.berth.placement.OperatorRequests.SetPerSandbox;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.CellChecker;
 import io.berth.simulation.CheckFailure;
+import io.berth.simulation.SandboxRun;
 import io.berth.simulation.SimulatedCall;
 import io.berth.simulation.StateView;
 import io.berth.simulation.Tampering;
@@ -129,6 +131,12 @@ final class SmallWorld {
         log.append(
                 commands -> commands.receive(0, new CreateFunction(0, 2, function(scenario.warm))));
         functionId = log.lastAdminId();
+        if (scenario.perSandbox > 1) {
+            log.append(
+                    commands ->
+                            commands.receive(
+                                    0, new SetPerSandbox(0, 4, TENANT, "f", scenario.perSandbox)));
+        }
         peers.forEach(SmallPeer::connect);
         settle();
         new RunOut(this).deliverAll();
@@ -215,7 +223,13 @@ final class SmallWorld {
                         Choice.Kind.START_FAILED,
                         worker.index,
                         i);
-                addIf(choices, its.get(i).run != null, Choice.Kind.END, worker.index, i);
+                for (final SandboxRun run : its.get(i).runs()) {
+                    choices.add(
+                            new Choice(
+                                    Choice.Kind.END,
+                                    worker.index,
+                                    i * scenario.perSandbox + run.slot));
+                }
             }
         }
     }
@@ -373,7 +387,11 @@ final class SmallWorld {
                 use(Fault.START_FAILS);
                 worker.startFailed(its.get(choice.b()));
             }
-            case END -> worker.sandboxes().end(its.get(choice.b()));
+            case END ->
+                    worker.sandboxes()
+                            .end(
+                                    its.get(choice.b() / scenario.perSandbox),
+                                    choice.b() % scenario.perSandbox);
             case CRASH -> {
                 use(Fault.CRASH);
                 worker.crash();

@@ -1,6 +1,5 @@
 package io.berth.simulation;
 
-import io.berth.schemas.protocol.SandboxState;
 import org.agrona.collections.LongHashSet;
 
 /**
@@ -58,7 +57,6 @@ final class ConservationChecker {
 
             if (sandbox.functionId() == function.id
                     && sandbox.functionVersion() == function.version()
-                    && sandbox.state() == SandboxState.IDLE
                     && sandbox.pooled()
                     && sandbox.equals(step.before().sandboxes().get(sandbox.sandboxId()))
                     && isInUse(step.before().workers().get(sandbox.workerId()))

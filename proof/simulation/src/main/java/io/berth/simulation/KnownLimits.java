@@ -13,6 +13,7 @@ final class KnownLimits {
         final long id;
         private FunctionSettings settings;
         private int version;
+        private int perSandbox = 1;
         private boolean deleted;
         private long shortestTimeoutNs = Long.MAX_VALUE;
 
@@ -26,6 +27,10 @@ final class KnownLimits {
 
         int version() {
             return version;
+        }
+
+        int perSandbox() {
+            return perSandbox;
         }
 
         boolean isDeleted() {
@@ -72,6 +77,11 @@ final class KnownLimits {
                 }
             }
             case "createFunction" -> onFunction(command, result);
+            case "setPerSandbox" -> {
+                final Function function = functions.get(result.number("id"));
+                function.version = (int) result.number("version");
+                function.perSandbox = (int) command.number("perSandbox");
+            }
             case "deleteFunction" -> {
                 functions.get(result.number("id")).deleted = true;
                 ids.remove(keyOf(command.argument("tenant"), command.argument("name")));

@@ -101,6 +101,8 @@ final class ShownBookings {
             for (final Preface.FunctionBookings one : shown.functions()) {
                 final BookingMode mode = modes.getOrDefault(one.functionId(), BookingMode.AUTO);
                 check(one.mode() == mode, one, mode);
+                final int perSandbox = limits.function(one.functionId()).perSandbox();
+                check(one.perSandbox() == perSandbox, one, perSandbox);
                 checkHeld(one.held(), one.running(), id -> id == one.functionId(), step);
             }
         } else if (preface instanceof Preface.OfInvocations shown) {

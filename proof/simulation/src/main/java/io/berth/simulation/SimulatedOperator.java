@@ -25,6 +25,7 @@ import io.berth.placement.OperatorRequests.RaiseCellEpoch;
 import io.berth.placement.OperatorRequests.RestoreZone;
 import io.berth.placement.OperatorRequests.SetBookings;
 import io.berth.placement.OperatorRequests.SetLease;
+import io.berth.placement.OperatorRequests.SetPerSandbox;
 import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.OperatorRequests.UndrainWorker;
@@ -92,6 +93,9 @@ final class SimulatedOperator extends SimulatedProcess {
         actAtRandom(act.below(100), act);
         if (world.settings.bookings() && world.settings.mix() != Mix.SCARCE) {
             actOnBookings(act.below(100), act);
+        }
+        if (world.settings.sharing() && act.perMille(150)) {
+            share(world.functions.any(act), act);
         }
     }
 
@@ -254,7 +258,29 @@ final class SimulatedOperator extends SimulatedProcess {
         final List<String> names = world.functions.names();
         for (final String name : names.subList(0, names.size() - 1)) {
             createFunction(name);
+            if (world.settings.sharing()) {
+                share(name, random);
+            }
         }
+    }
+
+    /** Some numbers are out of range. */
+    private void share(final String name, final SimulationRandom random) {
+        setPerSandbox(
+                name, (int) (random.perMille(150) ? random.between(63, 65) : random.between(1, 4)));
+    }
+
+    void setPerSandbox(final String name, final int calls) {
+        send(
+                log ->
+                        log.receive(
+                                0,
+                                new SetPerSandbox(
+                                        session().id,
+                                        ++correlationId,
+                                        World.tenantOf(name),
+                                        name,
+                                        calls)));
     }
 
     void createFunction(final String name) {

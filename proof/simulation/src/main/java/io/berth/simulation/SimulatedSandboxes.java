@@ -111,8 +111,7 @@ final class SimulatedSandboxes extends WorkerSandboxes {
     }
 
     @Override
-    protected void onRun(final Sandbox sandbox, final long timeoutNs) {
-        final SandboxRun run = sandbox.run;
+    protected void onRun(final Sandbox sandbox, final SandboxRun run, final long timeoutNs) {
         run.dueNs = worker.localNowNs() + timeoutNs;
         world.checker.onBegin(worker, run);
         endAfter(
@@ -120,17 +119,39 @@ final class SimulatedSandboxes extends WorkerSandboxes {
                         ? world.script.bookedRunNs(random, timeoutNs)
                         : world.script.runNs(random, timeoutNs),
                 sandbox,
+                run,
                 () -> world.script.fails(random) ? RunEnd.FAILED : RunEnd.COMPLETED);
     }
 
     @Override
-    protected void onInterrupt(final Sandbox sandbox) {
-        endAfter(world.script.interruptNs(random), sandbox, () -> RunEnd.FAILED);
+    protected void onInterrupt(final Sandbox sandbox, final SandboxRun run) {
+        if (endsAsAWhole(sandbox)) {
+            killIfUnwanted(sandbox);
+        } else {
+            kill(sandbox, run);
+        }
+    }
+
+    /** Most shared ones are like a process: a run in it can't be ended alone. */
+    private static boolean endsAsAWhole(final Sandbox sandbox) {
+        return sandbox.slots.length > 1 && sandbox.id % 4 != 3;
+    }
+
+    private void killIfUnwanted(final Sandbox sandbox) {
+        if (sandbox.runs().stream().allMatch(run -> run.interrupted)) {
+            sandbox.runs().forEach(run -> kill(sandbox, run));
+        }
+    }
+
+    private void kill(final Sandbox sandbox, final SandboxRun run) {
+        endAfter(world.script.interruptNs(random), sandbox, run, () -> RunEnd.FAILED);
     }
 
     private void endAfter(
-            final long durationNs, final Sandbox sandbox, final Supplier<RunEnd> how) {
-        final SandboxRun run = sandbox.run;
+            final long durationNs,
+            final Sandbox sandbox,
+            final SandboxRun run,
+            final Supplier<RunEnd> how) {
         if (durationNs == RunScript.ENDLESS) {
             run.endless = true;
             return;
@@ -139,9 +160,12 @@ final class SimulatedSandboxes extends WorkerSandboxes {
         worker.inside(
                 durationNs,
                 () -> {
-                    if (sandbox.run == run) {
-                        sandbox.run = null;
+                    if (sandbox.slots[run.slot] == run) {
+                        sandbox.slots[run.slot] = null;
                         worker.runEnded(run, end);
+                        if (!run.interrupted && endsAsAWhole(sandbox)) {
+                            killIfUnwanted(sandbox);
+                        }
                     }
                 });
     }

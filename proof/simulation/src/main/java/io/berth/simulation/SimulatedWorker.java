@@ -260,7 +260,8 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
     /** Without it no client gets a booking, and nothing is in the log. */
     @Override
     public boolean sendBookingUse(final DirectBuffer message, final int length) {
-        return !world.settings.bookings() || sendToBalancer(message, length);
+        return !world.settings.bookings() && !world.settings.sharing()
+                || sendToBalancer(message, length);
     }
 
     @Override

@@ -61,6 +61,7 @@ public record SimulationHistory(
         map.put("wire", true); // released programs ask for it
         map.put("restores", settings.restores());
         map.put("bookings", settings.bookings());
+        map.put("sharing", settings.sharing());
         map.put("walkEvery", settings.walkEvery());
         map.put("acts", settings.acts().byStream());
         return map;
@@ -87,6 +88,7 @@ public record SimulationHistory(
                         fields.mix(),
                         fields.truth("restores"),
                         fields.truth("bookings"),
+                        Boolean.TRUE.equals(map.get("sharing")), // not in older files
                         ActSelection.ofStreams(fields.acts()));
         fields.truth("wire"); // says nothing any more: every run encodes its messages
         return new SimulationHistory(

@@ -18,6 +18,7 @@ package io.berth.simulation;
  * @param restores whether all nodes are put back to an older snapshot now and then, without the log
  *     since.
  * @param bookings whether clients ask for bookings.
+ * @param sharing whether operators give functions several slots a sandbox.
  * @param acts which acts of the plan are performed.
  */
 public record SimulationSettings(
@@ -35,13 +36,17 @@ public record SimulationSettings(
         Mix mix,
         boolean restores,
         boolean bookings,
+        boolean sharing,
         ActSelection acts) {
     private static final int WALK_EVERY = 16;
 
     /** So few calls are open at once where bookings are to last for many runs. */
     private static final int LASTING = 2;
 
-    /** Faults on, four clients, four workers; in every other eight seeds clients book. */
+    /**
+     * Faults on, four clients, four workers; in every other eight seeds clients book, in every
+     * other 32 sandboxes are shared.
+     */
     public static SimulationSettings withSeed(final long seed) {
         final Mix mix = Mix.of(seed);
         final boolean scarce = mix == Mix.SCARCE;
@@ -55,6 +60,7 @@ public record SimulationSettings(
                             copy.forgedMacPerMille = scarce ? 0 : 2;
                             copy.mix = mix;
                             copy.bookings = (seed & 8) != 0;
+                            copy.sharing = (seed & 32) != 0 && !scarce;
                         });
     }
 
@@ -126,6 +132,11 @@ public record SimulationSettings(
         return copy().with(copy -> copy.bookings = allowed);
     }
 
+    /** The same, where sandboxes are shared or are not. */
+    public SimulationSettings withSharing(final boolean shared) {
+        return copy().with(copy -> copy.sharing = shared);
+    }
+
     /** The same with only these acts. */
     public SimulationSettings withActs(final ActSelection selected) {
         return copy().with(copy -> copy.acts = selected);
@@ -157,6 +168,7 @@ public record SimulationSettings(
         copy.mix = mix;
         copy.restores = restores;
         copy.bookings = bookings;
+        copy.sharing = sharing;
         copy.acts = acts;
         return copy;
     }
@@ -177,6 +189,7 @@ public record SimulationSettings(
         private Mix mix;
         private boolean restores;
         private boolean bookings;
+        private boolean sharing;
         private ActSelection acts = ActSelection.ALL;
 
         private SimulationSettings with(final java.util.function.Consumer<Copy> change) {
@@ -196,6 +209,7 @@ public record SimulationSettings(
                     mix,
                     restores,
                     bookings,
+                    sharing,
                     acts);
         }
     }

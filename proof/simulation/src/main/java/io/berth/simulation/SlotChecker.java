@@ -37,6 +37,8 @@ final class SlotChecker {
     /** Held tokens whose worker has said that their run does not end. */
     private final Set<Long> stuck = new HashSet<>();
 
+    private final Set<Long> stuckSandboxes = new HashSet<>();
+
     private Map<Long, HeldSlot> held = new TreeMap<>();
     private Map<Long, LiveWorker> workersBefore = Map.of();
     private long newestToken;
@@ -90,6 +92,7 @@ final class SlotChecker {
         newestToken = newest;
         workersBefore = state.workers();
         stuck.retainAll(now.keySet());
+        stuckSandboxes.retainAll(state.sandboxes().keySet());
         checkPlacements(step.outputs(), now, before);
     }
 
@@ -112,6 +115,7 @@ final class SlotChecker {
                     && slot != null
                     && slot.workerId() == workerId) {
                 stuck.add(slot.token());
+                stuckSandboxes.add(slot.sandboxId());
             }
         }
     }
@@ -122,7 +126,9 @@ final class SlotChecker {
      */
     private void checkOwner(final HeldSlot slot) {
         final boolean isStuck = stuck.contains(slot.token());
-        if (slot.state() == SandboxState.STUCK && !isStuck) {
+        if (slot.state() == SandboxState.STUCK
+                && !isStuck
+                && !stuckSandboxes.contains(slot.sandboxId())) {
             throw new CheckFailure("stuck without an event of its worker: " + slot);
         }
         if (slot.invocationId() == 0 && slot.state() != SandboxState.LOST && !isStuck) {
@@ -167,6 +173,7 @@ final class SlotChecker {
                             + ": "
                             + slot);
         }
+        checkWithin("slots of a sandbox", function.perSandbox(), slot.sandboxSlot() + 1, slot);
         final String tenant = function.settings().tenant();
         if (function.isReserved()) {
             checkWithin(

@@ -6,8 +6,10 @@ import io.berth.wire.BookingMark;
 import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxRuntime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -15,7 +17,7 @@ import java.util.TreeMap;
  * decides when a start, a stop or a run is over.
  */
 public abstract class WorkerSandboxes implements SandboxRuntime {
-    /** One sandbox with at most one run. */
+    /** One sandbox with at most one run in each slot. */
     public static final class Sandbox {
         public final long id;
         final long functionId;
@@ -27,13 +29,23 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
         /** It has been told to stop, or its start failed. */
         boolean gone;
 
-        /** What runs in it, or null. */
-        public SandboxRun run;
+        /** What runs in each slot, or null. */
+        public final SandboxRun[] slots;
 
-        private Sandbox(final long id, final long functionId, final int memoryMb) {
+        /** It is shared, and a run in it was told to end. */
+        private boolean retired;
+
+        private Sandbox(
+                final long id, final long functionId, final int memoryMb, final int slotCount) {
             this.id = id;
             this.functionId = functionId;
             this.memoryMb = memoryMb;
+            slots = new SandboxRun[slotCount];
+        }
+
+        /** What runs in it. */
+        public List<SandboxRun> runs() {
+            return Arrays.stream(slots).filter(Objects::nonNull).toList();
         }
     }
 
@@ -50,8 +62,10 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
     public final List<SandboxRun> runs() {
         final List<SandboxRun> runs = new ArrayList<>();
         for (final Sandbox sandbox : sandboxes.values()) {
-            if (sandbox.run != null) {
-                runs.add(sandbox.run);
+            for (final SandboxRun run : sandbox.slots) {
+                if (run != null) {
+                    runs.add(run);
+                }
             }
         }
         return runs;
@@ -61,7 +75,11 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
     public final void startSandbox(final StartSandboxDecoder command) {
         final long sandboxId = command.sandboxId();
         final Sandbox sandbox =
-                new Sandbox(sandboxId, command.functionId(), (int) command.memoryMb());
+                new Sandbox(
+                        sandboxId,
+                        command.functionId(),
+                        (int) command.memoryMb(),
+                        command.sandboxSlots());
         if (sandboxes.put(sandboxId, sandbox) != null) {
             throw new CheckFailure(worker.name() + " starts sandbox " + sandboxId + " twice");
         }
@@ -75,7 +93,7 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
             throw new CheckFailure(
                     worker.name() + " stops sandbox " + sandboxId + " that is not there");
         }
-        if (sandbox.run != null) {
+        if (!sandbox.runs().isEmpty()) {
             throw new CheckFailure(
                     worker.name() + " stops sandbox " + sandboxId + " that runs something");
         }
@@ -92,15 +110,20 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
             throw new CheckFailure(
                     worker.name() + " runs in sandbox " + sandboxId + " that is not ready");
         }
-        if (sandbox.run != null) {
+        if (sandbox.retired) {
+            throw new CheckFailure(
+                    worker.name() + " runs in sandbox " + sandboxId + " that has retired");
+        }
+        final int slot = run.sandboxSlot();
+        if (sandbox.slots[slot] != null) {
             throw new CheckFailure(
                     worker.name()
                             + " runs token "
                             + run.token()
                             + " in a slot that runs token "
-                            + sandbox.run.token);
+                            + sandbox.slots[slot].token);
         }
-        sandbox.run =
+        sandbox.slots[slot] =
                 new SandboxRun(
                         sandboxId,
                         run.sandboxSlot(),
@@ -109,15 +132,17 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
                         run.invocationId(),
                         sandbox.functionId,
                         run.buffer().getLong(run.limit() + RunDecoder.bodyHeaderLength()));
-        onRun(sandbox, run.timeoutNs());
+        onRun(sandbox, sandbox.slots[slot], run.timeoutNs());
     }
 
     @Override
     public final void interrupt(final long sandboxId, final int sandboxSlot, final long token) {
         final Sandbox sandbox = sandboxes.get(sandboxId);
-        if (sandbox != null && sandbox.run != null && sandbox.run.token == token) {
-            sandbox.run.interrupted = true;
-            onInterrupt(sandbox);
+        final SandboxRun run = sandbox == null ? null : sandbox.slots[sandboxSlot];
+        if (run != null && run.token == token) {
+            run.interrupted = true;
+            sandbox.retired = sandbox.slots.length > 1;
+            onInterrupt(sandbox, run);
         }
     }
 
@@ -128,8 +153,8 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
     protected abstract void onStop(Sandbox sandbox);
 
     /** Something begins in it. */
-    protected abstract void onRun(Sandbox sandbox, long timeoutNs);
+    protected abstract void onRun(Sandbox sandbox, SandboxRun run, long timeoutNs);
 
-    /** What runs in it is to end. */
-    protected abstract void onInterrupt(Sandbox sandbox);
+    /** The run is to end. */
+    protected abstract void onInterrupt(Sandbox sandbox, SandboxRun run);
 }

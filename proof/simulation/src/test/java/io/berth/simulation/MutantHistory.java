@@ -78,6 +78,7 @@ public final class MutantHistory implements UnaryOperator<String> {
         final SimulationSettings settings =
                 SimulationSettings.withSeed(Long.parseLong(fields[1]))
                         .withEntries(Integer.parseInt(fields[2]))
+                        .withSharing(false)
                         .withTraceLines(traceLines);
         try {
             final SimulationResult result = new Simulation(settings, asked).run();

@@ -54,7 +54,35 @@ final class MutantScenarios {
         histories.put("a payload under a forged placement", () -> badPayload(true));
         histories.put("a payload that is cut short", () -> badPayload(false));
         histories.put("a worker that begins anew amid a run", this::newLife);
+        histories.put("a run past its time limit beside another", this::sharedSandbox);
         BookingScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> booked(name)));
+    }
+
+    /** The first is answered after 5 s; the second runs until 8.5 s; the third comes in between. */
+    private void sharedSandbox() {
+        scenario = Scenario.booking(3, 1, 60 * SECOND, tampering);
+        scenario.world().operator.setPerSandbox(Scenario.FUNCTION, 3);
+        scenario.pass(SECOND);
+        final SimulatedCall first = callOf(0);
+        scenario.awaitBegin(first);
+        scenario.pass(4 * SECOND);
+        scenario.runsTake(4_500 * MS);
+        final SimulatedCall second = callOf(1);
+        scenario.awaitEnd(first);
+        final SimulatedCall third = callOf(2);
+        scenario.pass(3 * SECOND);
+        if (!second.isOpen() || scenario.ended("LOST") > 0) {
+            throw new CheckFailure("the first is answered late or lost, or the second cut short");
+        }
+        scenario.awaitEnd(third);
+        scenario.finish();
+    }
+
+    private SimulatedCall callOf(final int client) {
+        return scenario.world()
+                .clients
+                .get(client)
+                .call(Scenario.FUNCTION, 30 * SECOND, 0, true, false);
     }
 
     private void booked(final String name) {

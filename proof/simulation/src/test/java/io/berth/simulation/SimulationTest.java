@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Run one seed with {@code -Dberth.seed=N}, longer with {@code -Dberth.entries=N}. */
 class SimulationTest {
@@ -34,7 +35,8 @@ class SimulationTest {
     @Test
     void shouldLeaveWhatIsProvisionedWhileTheDeathOfALargeWorkerIsSweptUp() {
         // Another function wanted room while what had died still counted as provisioned.
-        final SimulationSettings settings = SimulationSettings.withSeed(10_291).withEntries(3_000);
+        final SimulationSettings settings =
+                SimulationSettings.withSeed(10_291).withSharing(false).withEntries(3_000);
         assertTrue(new Simulation(settings).run().entries() > 3_000);
     }
 
@@ -55,7 +57,8 @@ class SimulationTest {
         "11717, a worker with a stuck run begins to leave after the deadline of its drain"
     })
     void shouldBeFollowedByTheTwin(final long seed, final String what) {
-        final SimulationSettings settings = SimulationSettings.withSeed(seed).withBookings(true);
+        final SimulationSettings settings =
+                SimulationSettings.withSeed(seed).withBookings(true).withSharing(false);
         assertTrue(new Simulation(settings).run().entries() >= settings.entries(), what);
     }
 
@@ -107,6 +110,14 @@ class SimulationTest {
                             .booked();
         }
         assertTrue(booked > 50, "only " + booked + " runs under bookings");
+    }
+
+    /** In every other 32 seeds, without bookings and with them. */
+    @ParameterizedTest
+    @ValueSource(longs = {32, 35, 40, 57})
+    void shouldKeepEveryPromiseWhereSandboxesAreShared(final long seed) {
+        assertTrue(SimulationSettings.withSeed(seed).sharing());
+        shouldKeepEveryPromiseWhateverFails(seed);
     }
 
     @Test

@@ -15,7 +15,8 @@ final class Mutants {
                         OrderMutants.all(),
                         WorkerMutants.all(),
                         ClientMutants.all(),
-                        BookingMutants.all())
+                        BookingMutants.all(),
+                        SharingMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }
