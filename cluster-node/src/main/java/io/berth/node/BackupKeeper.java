@@ -3,11 +3,15 @@ package io.berth.node;
 import io.aeron.cluster.service.Cluster;
 import io.berth.cluster.Failures;
 import io.berth.cluster.NodeStorage;
+import io.berth.code.CodeStore;
 import io.berth.config.BackgroundThread;
 import io.berth.transport.ProcessClock;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -28,6 +32,7 @@ final class BackupKeeper implements AutoCloseable {
     private final NodeConfiguration configuration;
     private final BackupSettings settings;
     private final NodeStorage storage;
+    private final CodeKeeper code;
     private final Consumer<String> log;
     private final BackgroundThread thread;
 
@@ -38,7 +43,8 @@ final class BackupKeeper implements AutoCloseable {
     private long copyFromS;
     private long failures;
 
-    private BackupKeeper(final BerthNode.Context ctx) {
+    private BackupKeeper(final BerthNode.Context ctx, final CodeKeeper code) {
+        this.code = code;
         configuration = ctx.configuration();
         settings = configuration.backup();
         storage = ctx.storage();
@@ -47,11 +53,11 @@ final class BackupKeeper implements AutoCloseable {
     }
 
     /** Null where the node writes none. */
-    static BackupKeeper startFor(final BerthNode.Context ctx) {
+    static BackupKeeper startFor(final BerthNode.Context ctx, final CodeKeeper code) {
         if (!ctx.keepsStorage() || ctx.configuration().backup().intervalS() == 0) {
             return null;
         }
-        final BackupKeeper keeper = new BackupKeeper(ctx);
+        final BackupKeeper keeper = new BackupKeeper(ctx, code);
         keeper.thread.start();
         return keeper;
     }
@@ -104,9 +110,11 @@ final class BackupKeeper implements AutoCloseable {
     /** Never takes the room that calls and the next snapshot need. */
     private void write(final SnapshotBackup backup, final SnapshotBackup.Target target)
             throws IOException {
+        code.look();
         final long free = DiskSpace.free(settings.directory());
         final long wanted =
                 backup.bytes()
+                        + copiedCodeBytes()
                         + 2
                                 * Math.max(
                                         configuration.lowStorageBytes(),
@@ -119,6 +127,17 @@ final class BackupKeeper implements AutoCloseable {
                             .formatted(free >> 20, wanted >> 20));
         }
         backup.writeTo(target, configuration.ingress(), configuration.nodeId());
+    }
+
+    /** On the node's own disk, code is linked and takes no room. */
+    private long copiedCodeBytes() throws IOException {
+        final Path nodeDir = configuration.nodeDir();
+        final List<Path> files = CodeStore.filesOf(nodeDir);
+        return files.isEmpty()
+                        || Files.getFileStore(nodeDir)
+                                .equals(Files.getFileStore(settings.directory()))
+                ? 0
+                : files.stream().mapToLong(file -> file.toFile().length()).sum();
     }
 
     private void fail(final String reason) {

@@ -64,6 +64,7 @@ public final class BerthNode implements AutoCloseable {
     private ElectionWatchdog watchdog;
     private StorageKeeper storageKeeper;
     private BackupKeeper backupKeeper;
+    private CodeKeeper codeKeeper;
     private KeyWatch keyWatch;
     private AccessKeeper accessKeeper;
 
@@ -94,10 +95,15 @@ public final class BerthNode implements AutoCloseable {
         }
         node.watchdog = ElectionWatchdog.startFor(context);
         node.storageKeeper = StorageKeeper.startFor(context);
-        node.backupKeeper = BackupKeeper.startFor(context);
+        node.codeKeeper = new CodeKeeper(context).start();
+        node.backupKeeper = BackupKeeper.startFor(context, node.codeKeeper);
         node.accessKeeper = AccessKeeper.startFor(context);
         node.keyWatch = KeyWatch.start(context.configuration().keys(), context.log());
         return node;
+    }
+
+    CodeKeeper codeKeeper() {
+        return codeKeeper;
     }
 
     public Context context() {
@@ -110,7 +116,8 @@ public final class BerthNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(watchdog, storageKeeper, backupKeeper, accessKeeper, keyWatch);
+        CloseHelper.quietCloseAll(
+                watchdog, storageKeeper, backupKeeper, codeKeeper, accessKeeper, keyWatch);
         runtime.close();
         driverDirectory.close();
     }

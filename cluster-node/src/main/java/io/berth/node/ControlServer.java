@@ -54,6 +54,7 @@ final class ControlServer implements AutoCloseable {
                     new SynchronousQueue<>(),
                     ControlServer::newThread);
     private final Map<String, ControlRoute> routes = new ConcurrentHashMap<>();
+    private volatile Runnable beforeBackup = () -> {};
     private volatile NodeAccess access;
     private volatile ServiceWindow service;
     private HttpServer server;
@@ -107,6 +108,12 @@ final class ControlServer implements AutoCloseable {
     /** Serves a further path, once the node has caught up. To be called before {@link #admitBy}. */
     void route(final String path, final ControlRoute route) {
         routes.put(path, route);
+    }
+
+    /** Serves the code of the node that now runs. */
+    void serveCode(final CodeKeeper keeper) {
+        new CodeRoutes(configuration, keeper.store()).addTo(this);
+        beforeBackup = keeper::look;
     }
 
     /** Takes the keys from the node that now runs. */
@@ -238,6 +245,7 @@ final class ControlServer implements AutoCloseable {
 
     private void backup(final HttpExchange exchange) throws IOException {
         begin("a backup", exchange);
+        beforeBackup.run();
         final SnapshotBackup backup = new SnapshotBackup(configuration.nodeDir());
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
         try (ZipOutputStream zip = new ZipOutputStream(exchange.getResponseBody())) {

@@ -172,6 +172,7 @@ public final class NodeLauncher {
         customiser.accept(context);
         final BerthNode node = BerthNode.launch(context);
         try {
+            control.serveCode(node.codeKeeper());
             control.admitBy(context.access());
             monitor.watch(context.window());
             control.watch(context.window());

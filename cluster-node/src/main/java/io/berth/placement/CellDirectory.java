@@ -37,4 +37,9 @@ public final class CellDirectory {
         }
         return workers;
     }
+
+    /** A page of the stored files that the state names; the first is at 0. */
+    public CodeRoots codeRoots(final int from) {
+        return CodeRoots.page(state, from);
+    }
 }

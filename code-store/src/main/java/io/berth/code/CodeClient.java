@@ -132,7 +132,7 @@ public final class CodeClient implements CodeSource {
                         null,
                         SILENCE_MS)) {
             if (!Sha256.copy(in, out, mostBytes).equals(code.digest())) {
-                throw new IOException("its copy is damaged");
+                throw new ControlException(ControlException.NOT_FOUND, "its copy is damaged");
             }
         }
     }
@@ -157,7 +157,7 @@ public final class CodeClient implements CodeSource {
         }
     }
 
-    /** A node that lacks a file knows who else may have it. */
+    /** A node that lacks a sound copy knows who else may have it. */
     private void onFailure(final ControlChannel node, final IOException failure) {
         synchronized (this) {
             nodes.put(node.address(), nodes.remove(node.address()));

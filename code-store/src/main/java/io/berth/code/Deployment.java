@@ -4,8 +4,8 @@ import io.berth.client.FunctionSettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.LabelText;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The one way to give a function code: first the nodes have it, then its settings name it. */
 public final class Deployment {
@@ -28,11 +28,7 @@ public final class Deployment {
                 || archive != null && !archive.digest().equals(manifest.archive())) {
             throw new IllegalArgumentException("the manifest names another tenant or archive");
         }
-        final String own = ownLabels(settings.labels());
-        final String labels = (own.isEmpty() ? "" : own + ',') + manifest.runtime().label();
-        if (!LabelText.isValid(labels)) {
-            throw new BadCode("with that of its runtime, a function has " + LabelText.RULE);
-        }
+        final String labels = labels(settings, Stream.of(manifest.runtime().label()));
         if (archive != null) {
             nodes.put(settings.tenant(), archive);
         }
@@ -45,12 +41,30 @@ public final class Deployment {
                 });
     }
 
-    /** The labels of a function without that of a runtime. */
-    public static String ownLabels(final String labels) {
-        final List<String> own = new ArrayList<>(List.of(labels.split(",")));
-        for (final FunctionRuntime runtime : FunctionRuntime.values()) {
-            own.remove(runtime.label());
+    /** Settings that keep their code keep the label of its runtime, too. */
+    public static FunctionSettings withRuntimeOf(
+            final FunctionSettings former, final FunctionSettings settings) {
+        final String labels = labels(settings, labelsOf(former).filter(Deployment::isOfRuntime));
+        return settings.with(s -> s.labels = labels);
+    }
+
+    private static String labels(final FunctionSettings settings, final Stream<String> ofRuntime) {
+        final String labels =
+                Stream.concat(labelsOf(settings).filter(label -> !isOfRuntime(label)), ofRuntime)
+                        .collect(Collectors.joining(","));
+        if (!LabelText.isValid(labels)) {
+            throw new BadCode("with that of its runtime, a function has " + LabelText.RULE);
         }
-        return String.join(",", own);
+        return labels;
+    }
+
+    private static Stream<String> labelsOf(final FunctionSettings settings) {
+        return Stream.of(settings.labels().split(",")).filter(label -> !label.isEmpty());
+    }
+
+    private static boolean isOfRuntime(final String label) {
+        return Stream.of(FunctionRuntime.values())
+                .map(FunctionRuntime::label)
+                .anyMatch(label::equals);
     }
 }

@@ -55,8 +55,14 @@ public final class SourceTree {
     }
 
     /** Whether both looks saw the same files with the same lengths and times. */
-    public boolean looksLike(final SourceTree other) {
-        return other != null && sources.equals(other.sources);
+    @Override
+    public boolean equals(final Object other) {
+        return other instanceof SourceTree tree && sources.equals(tree.sources);
+    }
+
+    @Override
+    public int hashCode() {
+        return sources.hashCode();
     }
 
     private void addAll(final Path directory, final String prefix) throws IOException {

@@ -1,0 +1,164 @@
+package io.berth.node;
+
+import io.berth.cluster.Failures;
+import io.berth.code.CodeClient;
+import io.berth.code.CodeKey;
+import io.berth.code.CodeStore;
+import io.berth.config.BackgroundThread;
+import io.berth.control.Sha256;
+import io.berth.placement.CodeRoots;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Brings the code on a node's disk in line with its state: fetches what was deployed while the node
+ * was away, and lets go what nothing names. On a thread of its own.
+ */
+final class CodeKeeper implements AutoCloseable {
+    private static final long FIRST_LOOK_MS = 1_000;
+    private static final long LOOK_MS = 10_000;
+    private static final long APPLY_POLL_MS = 20;
+    private static final long JOIN_MS = 1_000;
+
+    private final BerthNode.Context ctx;
+    private final CodeStore store;
+    private final CodeClient others;
+    private final BackgroundThread thread = new BackgroundThread("berth-code", JOIN_MS, this::run);
+    private long snapshotCount = -1;
+    private String told = "";
+
+    CodeKeeper(final BerthNode.Context ctx) {
+        this.ctx = ctx;
+        final NodeConfiguration configuration = ctx.configuration();
+        final NodeAccess access = ctx.access();
+        store =
+                new CodeStore(
+                        configuration.nodeDir().resolve(CodeStore.DIRECTORY),
+                        configuration.codeBytes(),
+                        () ->
+                                DiskSpace.free(configuration.nodeDir())
+                                        - 2 * configuration.lowStorageBytes(),
+                        System::nanoTime,
+                        ctx.log());
+        others =
+                new CodeClient(
+                        configuration.ingress(),
+                        () -> access.requiresKeys() ? access.identity() : null);
+    }
+
+    CodeKeeper start() {
+        thread.start();
+        return this;
+    }
+
+    CodeStore store() {
+        return store;
+    }
+
+    private void run() {
+        long pauseMs = FIRST_LOOK_MS;
+        while (!thread.pause(pauseMs)) {
+            pauseMs = look() ? LOOK_MS : FIRST_LOOK_MS;
+        }
+    }
+
+    /**
+     * Any thread: a backup has this done first.
+     *
+     * @return false: the state may be old, so nothing was done.
+     */
+    synchronized boolean look() {
+        if (!ctx.access().isCurrentWithin(0)) {
+            return false;
+        }
+        try (NodeOperations node = NodeOperations.open(ctx.configuration().aeronDir())) {
+            final NodeStatus status = node.status();
+            if (!status.isSettled() || !hasApplied(status.commitPosition())) {
+                return false;
+            }
+            store.scrub();
+            tell(repair(roots()));
+            if (snapshotCount != node.snapshotCount()) {
+                snapshotCount = node.snapshotCount();
+                store.onSnapshot();
+            }
+        } catch (final IOException | RuntimeException e) {
+            tell("its code can't be looked after: " + Failures.describe(e));
+        }
+        return true;
+    }
+
+    private boolean hasApplied(final long position) {
+        for (long waitedMs = 0; ctx.window().position() < position; waitedMs += APPLY_POLL_MS) {
+            if (waitedMs >= FIRST_LOOK_MS || thread.pause(APPLY_POLL_MS)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** What moves between pages meanwhile is missed once, which the store's grace covers. */
+    private Set<CodeKey> roots() throws IOException {
+        final Set<CodeKey> roots = new LinkedHashSet<>();
+        int next = 0;
+        do {
+            final int from = next;
+            final CodeRoots page =
+                    ctx.window().look(journal -> journal.directory().codeRoots(from));
+            page.roots().stream()
+                    .filter(root -> Sha256.isDigest(root.digest()))
+                    .forEach(root -> roots.add(new CodeKey(root.tenant(), root.digest())));
+            next = page.next();
+        } while (next > 0);
+        return roots;
+    }
+
+    /** Returns what could not be mended; empty: all is here. */
+    private String repair(final Set<CodeKey> roots) throws IOException {
+        final Set<CodeKey> tried = new HashSet<>();
+        final List<String> failures = new ArrayList<>();
+        boolean hasMore = true;
+        // A manifest that has come names an archive.
+        while (hasMore) {
+            hasMore = false;
+            for (final CodeKey missing : store.mark(roots)) {
+                if (!thread.isStopped() && tried.add(missing)) {
+                    try {
+                        store.fetch(missing, others);
+                        hasMore = true;
+                    } catch (final IOException e) {
+                        failures.add(e.getMessage());
+                    }
+                }
+            }
+        }
+        if (tried.size() > failures.size()) {
+            ctx.log()
+                    .accept(
+                            "files of code fetched from other nodes: "
+                                    + (tried.size() - failures.size()));
+        }
+        return failures.isEmpty()
+                ? ""
+                : "files of code that this node and its backups lack: "
+                        + failures.size()
+                        + "; "
+                        + failures.get(0);
+    }
+
+    private void tell(final String problem) {
+        if (!problem.isEmpty() && !problem.equals(told) && !thread.isStopped()) {
+            ctx.log().accept("warning: " + problem);
+        }
+        told = problem;
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

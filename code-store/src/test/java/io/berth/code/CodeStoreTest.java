@@ -1,0 +1,154 @@
+package io.berth.code;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.control.ControlException;
+import io.berth.control.Sha256;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CodeStoreTest {
+    private static final int THREE_FILES = 3 * (32 << 10);
+
+    @TempDir private Path dir;
+    private final List<String> said = new ArrayList<>();
+    private long nowNs;
+    private long spare = Long.MAX_VALUE;
+    private CodeStore store;
+
+    @BeforeEach
+    void open() {
+        store =
+                new CodeStore(
+                        dir.resolve("code"), THREE_FILES, () -> spare, () -> nowNs, said::add);
+    }
+
+    private static CodeKey key(final byte... bytes) {
+        return new CodeKey("shop", Sha256.of(bytes));
+    }
+
+    private CodeKey put(final byte... bytes) throws IOException {
+        assertTrue(store.write(key(bytes), store.offer(key(bytes), bytes.length), 0, bytes));
+        return key(bytes);
+    }
+
+    private Set<CodeKey> after(final long ns, final CodeKey... roots) throws IOException {
+        nowNs += ns;
+        return store.mark(List.of(roots));
+    }
+
+    private Path file(final CodeKey key) {
+        return dir.resolve("code").resolve(key.fileName());
+    }
+
+    private void assertHolds(final CodeKey... keys) throws IOException {
+        assertEquals(
+                Stream.of(keys).map(this::file).collect(Collectors.toSet()),
+                Set.copyOf(FileTrees.list(dir.resolve("code"))));
+    }
+
+    @Test
+    void shouldNameAFileOnlyWhenItIsWholeAndRight() throws IOException {
+        final CodeKey key = key(new byte[] {1, 2});
+        assertThrows(
+                IOException.class, () -> store.write(key, store.offer(key, 2), 0, new byte[2]));
+        assertThrows(
+                IOException.class, () -> store.write(key, store.offer(key, 2), 2, new byte[1]));
+        assertHolds();
+
+        final long id = store.offer(key, 2);
+        assertFalse(store.write(key, id, 0, new byte[] {1}));
+        assertFalse(store.write(key, id, 0, new byte[] {1}));
+        assertThrows(
+                IOException.class,
+                () -> store.write(new CodeKey("other", key.digest()), id, 0, new byte[1]));
+        assertFalse(store.has(key));
+        assertTrue(store.write(key, id, 1, new byte[] {2}));
+        assertTrue(store.write(key, id, 1, new byte[] {2}));
+        assertEquals(0, store.offer(key, 2));
+        assertHolds(key);
+    }
+
+    @Test
+    void shouldDropUploadsThatStandStillOrMetARestart() throws IOException {
+        store.offer(key(), THREE_FILES);
+        assertThrows(ControlException.class, () -> put((byte) 1));
+        after(CodeStore.SHORT_GRACE_NS);
+        final CodeKey whole = put((byte) 1);
+        store.offer(key(), 1);
+
+        open();
+
+        assertTrue(store.has(whole));
+        assertHolds(whole);
+    }
+
+    @Test
+    void shouldKeepWhatTheStateOrItsNewestSnapshotNames() throws IOException {
+        final CodeKey archive = put((byte) 1);
+        final CodeKey manifest = put(Zips.manifest("shop", archive.digest()).toBytes());
+        final CodeKey unnamed = put((byte) 2);
+
+        after(CodeStore.GRACE_NS - 1, manifest);
+        store.onSnapshot();
+        assertHolds(archive, manifest, unnamed);
+        after(1, manifest);
+        after(CodeStore.GRACE_NS);
+        assertHolds(archive, manifest);
+        store.onSnapshot();
+        after(0);
+        assertHolds();
+    }
+
+    @Test
+    void shouldMakeRoomOnlyOfWhatIsKnownToBeUnused() throws IOException {
+        final CodeKey used = put((byte) 1);
+        put((byte) 2);
+        nowNs++;
+        final CodeKey younger = put((byte) 3);
+        nowNs += CodeStore.SHORT_GRACE_NS;
+        assertEquals(
+                ControlException.FULL,
+                assertThrows(ControlException.class, () -> put((byte) 4)).status());
+
+        after(0, used);
+
+        assertHolds(used, younger, put((byte) 4));
+        spare = 0;
+        assertTrue(
+                assertThrows(ControlException.class, () -> put((byte) 5))
+                        .getMessage()
+                        .contains("its disk"));
+    }
+
+    @Test
+    void shouldMissWhatIsDamagedOrDeleted() throws IOException {
+        final CodeKey archive = put((byte) 1);
+        final CodeKey manifest = put(Zips.manifest("shop", archive.digest()).toBytes());
+        Files.writeString(file(archive), "rot");
+        assertEquals(Set.of(), after(TimeUnit.DAYS.toNanos(1), manifest));
+
+        store.scrub();
+        store.scrub();
+
+        assertEquals(Set.of(archive), after(0, manifest));
+        assertEquals(1, said.size());
+        Files.delete(file(manifest));
+        assertEquals(Set.of(manifest), after(0, manifest));
+        Files.writeString(file(put((byte) 1)), "rot");
+        assertTrue(CodeKey.isIntact(file(put((byte) 1))), "deploying again mends it");
+    }
+}

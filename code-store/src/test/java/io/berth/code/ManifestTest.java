@@ -1,0 +1,54 @@
+package io.berth.code;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ManifestTest {
+    private static final String ZEROS = "0".repeat(64);
+
+    @Test
+    void shouldKeepItsStoredFormAndItsSecrets() throws IOException {
+        final Manifest manifest = Zips.manifest("shop", ZEROS);
+
+        assertEquals(
+                ("{'tenant':'shop','runtime':'python','archive':'"
+                                + ZEROS
+                                + "','archiveBytes':'1','handler':'app.handler','environment.TOKEN':'s\u00e9cret\\n\\'','attributes.role':'r'}")
+                        .replace('\'', '"'),
+                new String(manifest.toBytes(), StandardCharsets.UTF_8));
+        assertEquals(manifest, Manifest.parse(manifest.toBytes()));
+        assertFalse(manifest.toString().contains("cret"));
+    }
+
+    @Test
+    void shouldRefuseAnEnvironmentThatNoProcessCanHave() {
+        for (final Map<String, String> wrong :
+                List.of(
+                        Map.of("A=B", ""),
+                        Map.of("", ""),
+                        Map.of("A", "\0"),
+                        Map.of("A", "x".repeat(32 << 10)))) {
+            assertThrows(
+                    BadCode.class,
+                    () -> new Manifest("t", FunctionRuntime.NODE, ZEROS, 1, "", wrong, Map.of()));
+        }
+    }
+
+    @Test
+    void shouldKnowRuntimesByTheNamesOfLambda() {
+        assertEquals(
+                List.of("python", "node", "node", "java", "provided"),
+                Stream.of("Python3.12", "nodejs22.x", "Node.js", " java21", "provided.al2023")
+                        .map(name -> FunctionRuntime.parse(name).text())
+                        .toList());
+        assertThrows(BadCode.class, () -> FunctionRuntime.parse("javascript"));
+    }
+}
