@@ -15,6 +15,7 @@ import io.berth.ops.command.InvokeCommand;
 import io.berth.ops.command.KeysCommand;
 import io.berth.ops.command.NodeCommand;
 import io.berth.ops.command.PolicyCommand;
+import io.berth.ops.command.RunCommand;
 import io.berth.ops.command.TenantsCommand;
 import io.berth.ops.command.TopCommand;
 import io.berth.ops.command.WorkerCommand;
@@ -45,10 +46,12 @@ import picocli.CommandLine.ParameterException;
         footerHeading = "%nTo begin with:%n",
         footer = {
             "  berth demo                      everything at once, in about a minute",
+            "  berth run hello.py              a function of yours, deployed and called",
             "  berth cluster start             a cluster of real processes on this machine",
             "  berth help cluster start        what a command does and takes"
         })
 @Subcommands({
+    RunCommand.class,
     ClusterCommand.class,
     FunctionsCommand.class,
     TenantsCommand.class,
@@ -71,6 +74,7 @@ public final class BerthCommand {
     static final List<String> ORDER =
             List.of(
                     "demo",
+                    "run",
                     "cluster",
                     "functions",
                     "tenants",

@@ -12,16 +12,23 @@ abstract class CellCommand extends ReportingCommand {
     @Override
     protected final void execute() {
         check();
-        if (this instanceof ChangesCell) {
-            nameCell(connection.name());
-        }
-        try (AdminSession cell = connection.connect()) {
-            writeJson(ask(cell));
+        try {
+            if (this instanceof ChangesCell) {
+                nameCell(connection.name());
+            }
+            try (AdminSession cell = connection.connect()) {
+                writeJson(ask(cell));
+            }
+        } finally {
+            release();
         }
     }
 
     /** Throws one line where an option is out of range. */
     void check() {}
+
+    /** Frees what {@link #check} has prepared. */
+    void release() {}
 
     /** Asks, and prints the answer. @return it as a report. */
     abstract Map<String, ?> ask(AdminSession cell);

@@ -1,6 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.client.transport.KeyFinder;
+import io.berth.code.CodeClient;
 import io.berth.node.NodeAccess;
 import io.berth.node.NodeConfiguration;
 import io.berth.ops.UserError;
@@ -136,7 +137,12 @@ public final class ConnectOptions {
                                             ? " alone, for a command that makes load"
                                             : ", BERTH_INGRESS or ~/.config/berth/cells"));
         }
-        return LocalCluster.open(directory == null ? here : directory);
+        return LocalCluster.open(directory());
+    }
+
+    /** Of the local cluster, there or not. */
+    Path directory() {
+        return directory == null ? here : directory;
     }
 
     /** The nodes of the cell, of which at least one runs. */
@@ -159,6 +165,12 @@ public final class ConnectOptions {
     /** A connection to the cell. */
     public AdminSession connect() {
         return AdminSession.connect(ingress(), timeout);
+    }
+
+    /** The code that the nodes of the cell keep. */
+    CodeClient code() {
+        final String nodes = ingress();
+        return new CodeClient(nodes, () -> KeyFinder.find(nodes));
     }
 
     public Duration timeout() {

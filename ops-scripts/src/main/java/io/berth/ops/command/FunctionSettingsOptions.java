@@ -28,8 +28,9 @@ final class FunctionSettingsOptions extends SettingOptions {
 
     @Option(
             names = "--handler",
-            paramLabel = "JAR#CLASS",
-            description = "Code of a handler function; a function that never had any is synthetic.")
+            paramLabel = "HANDLER",
+            description =
+                    "What is called in the code: FILE.FUNCTION, or a Java class (default: found there). Without code JAR#CLASS, which runs inside the worker.")
     private String code;
 
     @Option(
@@ -106,6 +107,15 @@ final class FunctionSettingsOptions extends SettingOptions {
                     "Calls that a sandbox takes at once, 1 to 64; they share its memory (new functions: 1).")
     private Integer perSandbox;
 
+    /** Null where none is given. */
+    String handler() {
+        return code == null ? null : code.strip();
+    }
+
+    private boolean namesJar() {
+        return code != null && code.contains("#");
+    }
+
     /** The number that is given, or else this one. */
     int perSandbox(final int otherwise) {
         return given(perSandbox, otherwise);
@@ -132,8 +142,8 @@ final class FunctionSettingsOptions extends SettingOptions {
     FunctionSettings laidOn(final FunctionSettings base) {
         return base.with(
                 s -> {
-                    s.kind = code == null ? s.kind : SandboxKind.HANDLER;
-                    s.code = code == null ? s.code : withContent(absolute(code));
+                    s.kind = namesJar() ? SandboxKind.HANDLER : s.kind;
+                    s.code = namesJar() ? withContent(absolute(code)) : s.code;
                     s.timeoutNs = ns(timeout, s.timeoutNs);
                     s.keepAliveNs = ns(keepAlive, s.keepAliveNs);
                     s.expectedStartUpNs = ns(startUp, s.expectedStartUpNs);
@@ -174,7 +184,7 @@ final class FunctionSettingsOptions extends SettingOptions {
         Checks.check(
                 labels == null || LabelText.isValid(String.join(",", labels)),
                 "--label: " + LabelText.RULE);
-        if (code != null) {
+        if (namesJar()) {
             Checks.check(
                     code.matches("[^#]+#[^#]+"), "--handler has the form path/of.jar#class.Name");
             Checks.check(

@@ -2,19 +2,26 @@ package io.berth.ops.command;
 
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
+import io.berth.code.BadCode;
+import io.berth.code.Manifest;
+import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
+import io.berth.ops.output.Errors;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import io.berth.wire.NameText;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +34,7 @@ import picocli.CommandLine.Option;
 @Subcommands({
     FunctionsCommand.CreateCommand.class,
     FunctionsCommand.SetCommand.class,
+    FunctionsCommand.UpdateCommand.class,
     FunctionsCommand.ListCommand.class,
     FunctionsCommand.DescribeCommand.class,
     FunctionsCommand.DeleteCommand.class,
@@ -37,6 +45,9 @@ import picocli.CommandLine.Option;
     HelpCommand.class
 })
 public final class FunctionsCommand {
+    private static final String CODE =
+            "A directory, zip, jar or script, at most 50 MB zipped and 250 MB unpacked.";
+
     /** {@code berth functions create}. */
     @Command(
             name = "create",
@@ -45,32 +56,45 @@ public final class FunctionsCommand {
                 "It says what that changed; 'berth functions set' changes only what is given.",
                 "Other code, also in the same jar, another kind, memory, time limit, start-up time or labels make a new "
                         + "version, whose sandboxes replace those of the one before.",
+                "With --code it runs in a process of its own, and the nodes keep its code.",
                 "A handler function runs a Java class from a jar that every worker can read; a synthetic one holds a sandbox "
                         + "for as long as the payload says."
             })
     static final class CreateCommand extends CellCommand implements ChangesCell {
         @Mixin private FunctionOptions function;
 
+        @Option(names = "--code", paramLabel = "PATH", description = CODE)
+        private Path code;
+
+        @Mixin private CodeOptions process;
+
         @Mixin private FunctionSettingsOptions settings;
 
-        private FunctionSettings wanted;
+        private FunctionChange change;
 
         @Override
         void check() {
             settings.check();
-            wanted = settings.laidOn(FunctionSettings.defaults(function.tenant(), function.name()));
+            change =
+                    new FunctionChange(
+                            FunctionSettings.defaults(function.tenant(), function.name()),
+                            settings,
+                            process,
+                            code,
+                            null,
+                            output);
+            Names.warnOfSlash(output, function.tenant(), function.name());
         }
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             settings.checkLevel(cell);
-            return apply(
-                    cell,
-                    cell.findFunction(wanted.tenant(), wanted.name()),
-                    wanted,
-                    settings.bookings(BookingMode.AUTO),
-                    settings.perSandbox(1),
-                    output);
+            return create(cell, change.store(cell, connection), settings, output);
+        }
+
+        @Override
+        void release() {
+            change.close();
         }
     }
 
@@ -82,14 +106,21 @@ public final class FunctionsCommand {
                 "Other code, another kind, memory, time limit, start-up time or labels make a new version, whose sandboxes "
                         + "replace those of the one before."
             })
-    static final class SetCommand extends CellCommand implements ChangesCell {
+    static class SetCommand extends CellCommand implements ChangesCell {
         @Mixin private FunctionOptions function;
+
+        @Option(names = "--code", paramLabel = "PATH", description = CODE)
+        private Path code;
+
+        @Mixin private CodeOptions process;
 
         @Mixin private FunctionSettingsOptions settings;
 
         @Override
         void check() {
-            Checks.check(settings.isGiven(), "nothing to set: give an option");
+            Checks.check(
+                    settings.isGiven() || process.isGiven() || code != null,
+                    "nothing to set: give an option");
             settings.check();
         }
 
@@ -97,15 +128,28 @@ public final class FunctionsCommand {
         Map<String, ?> ask(final AdminSession cell) {
             final FunctionInfo before = cell.describeFunction(function.tenant(), function.name());
             settings.checkLevel(cell);
-            return apply(
-                    cell,
-                    before,
-                    settings.laidOn(before.settings()),
-                    settings.bookings(modeOf(before)),
-                    settings.perSandbox(before.perSandbox()),
-                    output);
+            try (FunctionChange change =
+                    new FunctionChange(
+                            before.settings(),
+                            settings,
+                            process,
+                            code,
+                            () -> manifestOf(before, connection),
+                            output)) {
+                return apply(
+                        cell,
+                        before,
+                        change.store(cell, connection),
+                        settings.bookings(modeOf(before)),
+                        settings.perSandbox(before.perSandbox()),
+                        output);
+            }
         }
     }
+
+    /** {@code berth functions update}. */
+    @Command(name = "update", description = "The same as 'berth functions set'.")
+    static final class UpdateCommand extends SetCommand {}
 
     /** {@code berth functions list}. */
     @Command(
@@ -185,12 +229,37 @@ public final class FunctionsCommand {
     static final class DescribeCommand extends CellCommand {
         @Mixin private FunctionOptions function;
 
+        @Option(
+                names = "--show-env",
+                description = "Also the values of its variables, which may be secrets.")
+        private boolean showsValues;
+
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final FunctionInfo found = cell.describeFunction(function.tenant(), function.name());
-            final Map<String, Object> report = show(Reports.of(found));
+            final Map<String, Object> report = show(withManifest(found));
             if (found.bookings() != null && found.bookings().held() > 0) {
                 out.println(Reports.AS_LAST_TOLD);
+            }
+            return report;
+        }
+
+        /** A caller gets the rest, as does whoever can't reach the nodes by TCP. */
+        private Map<String, Object> withManifest(final FunctionInfo found) {
+            final Map<String, Object> report = Reports.of(found);
+            if (found.settings().kind() == SandboxKind.PROCESS) {
+                try {
+                    final Manifest manifest = manifestOf(found, connection);
+                    report.put("runtime", manifest.runtime().text());
+                    report.put("handler", manifest.handler());
+                    report.put("archive", manifest.archive());
+                    report.put("archiveBytes", manifest.archiveBytes());
+                    final Map<String, String> environment = new TreeMap<>(manifest.environment());
+                    environment.replaceAll((name, value) -> showsValues ? value : "***");
+                    report.put("environment", environment);
+                } catch (final CheckFailed ex) {
+                    output.err().println("berth: " + ex.getMessage());
+                }
             }
             return report;
         }
@@ -217,6 +286,32 @@ public final class FunctionsCommand {
             }
             out.println("function " + tenant + "/" + name + " is deleted");
         }
+    }
+
+    private static Manifest manifestOf(
+            final FunctionInfo function, final ConnectOptions connection) {
+        try {
+            return connection
+                    .code()
+                    .manifest(function.settings().tenant(), function.settings().code());
+        } catch (final IOException | BadCode ex) {
+            throw new CheckFailed("cannot read handler and environment: " + Errors.reason(ex), ex);
+        }
+    }
+
+    /** As {@link #apply}, with the defaults for what is not given. */
+    static Map<String, Object> create(
+            final AdminSession cell,
+            final FunctionSettings wanted,
+            final FunctionSettingsOptions given,
+            final Output output) {
+        return apply(
+                cell,
+                cell.findFunction(wanted.tenant(), wanted.name()),
+                wanted,
+                given.bookings(BookingMode.AUTO),
+                given.perSandbox(1),
+                output);
     }
 
     /** Has the cell take the settings, and says what they changed. @param before null: none. */

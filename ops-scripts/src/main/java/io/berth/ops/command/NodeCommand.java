@@ -124,7 +124,11 @@ public final class NodeCommand {
                                     + ephemeralPorts(),
                             hosts(nodes),
                             "the log"),
-                    new Opening("TCP", "" + self.port(), "operators", "berth cluster, berth top"));
+                    new Opening(
+                            "TCP",
+                            "" + self.port(),
+                            "operators, owners, nodes, workers",
+                            "code, berth cluster, berth top"));
             out.printf("%nCheck the host:%n  berth doctor --config %s%n", quoted(file()));
             printStart(settings);
             out.printf(

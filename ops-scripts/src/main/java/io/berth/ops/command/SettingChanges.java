@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.control.Sha256;
 import io.berth.ops.output.ReportText;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,8 @@ final class SettingChanges {
     /** The same of a tenant. */
     static final List<String> TENANT = List.of("concurrencyLimit", "weight", "maxQueued");
 
+    private static final int DIGITS_SHOWN = 12;
+
     private SettingChanges() {}
 
     /** A line for each of the keys whose values differ; one line where none does. */
@@ -50,6 +53,9 @@ final class SettingChanges {
     }
 
     private static String text(final Object value) {
+        if (value instanceof String digest && Sha256.isDigest(digest)) {
+            return digest.substring(0, DIGITS_SHOWN);
+        }
         return value == null || "".equals(value) ? "none" : ReportText.of(value);
     }
 }

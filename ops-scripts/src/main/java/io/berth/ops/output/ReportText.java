@@ -11,7 +11,12 @@ public final class ReportText {
 
     /** Prints it. */
     public static void print(final Map<String, Object> report, final PrintStream out) {
-        report.forEach((key, value) -> out.printf("%-20s %s%n", key, of(value)));
+        report.forEach(
+                (key, value) ->
+                        out.printf(
+                                "%-20s %s%n",
+                                key,
+                                value instanceof Map ? PlainText.printable(of(value)) : of(value)));
     }
 
     /** One value. */

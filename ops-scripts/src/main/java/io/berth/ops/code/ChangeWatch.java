@@ -1,0 +1,60 @@
+package io.berth.ops.code;
+
+import io.berth.code.BadCode;
+import io.berth.code.SourceTree;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Notices that files have changed, by looking at them again and again: that also works on shared
+ * folders, and with editors that replace files.
+ */
+public final class ChangeWatch {
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(150);
+
+    /** A large tree takes no more than this part of a processor. */
+    private static final int REST_FACTOR = 10;
+
+    private final List<Path> paths;
+    private List<Object> known;
+    private long lookNs;
+
+    /** Changes count from now on. */
+    public ChangeWatch(final List<Path> paths) {
+        this.paths = paths;
+        known = look();
+    }
+
+    /** Waits until something has changed and is at rest again; false: it was interrupted. */
+    public boolean await() {
+        List<Object> last = known;
+        while (!Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(Math.max(LOOK_NS, REST_FACTOR * lookNs));
+            final List<Object> now = look();
+            if (!now.equals(known) && now.equals(last)) {
+                known = now;
+                return true;
+            }
+            last = now;
+        }
+        return false;
+    }
+
+    private List<Object> look() {
+        final long startNs = System.nanoTime();
+        final List<Object> looks = new ArrayList<>();
+        for (final Path path : paths) {
+            try {
+                looks.add(new SourceTree(LocalCode.built(path)));
+            } catch (final IOException | BadCode ex) {
+                looks.add(ex.toString());
+            }
+        }
+        lookNs = System.nanoTime() - startNs;
+        return looks;
+    }
+}

@@ -1,0 +1,50 @@
+package io.berth.ops.code;
+
+import io.berth.code.Archive;
+import io.berth.code.FunctionRuntime;
+import java.util.Collection;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Where the code of a function is entered.
+ *
+ * @param runtime null: not known yet.
+ * @param handler null: not known yet.
+ */
+public record EntryPoint(FunctionRuntime runtime, String handler) {
+    /** Whether one of these files is the one that the handler names. */
+    public boolean isIn(final Collection<String> names) {
+        if (runtime == null) {
+            return Stream.of(FunctionRuntime.values())
+                    .anyMatch(any -> new EntryPoint(any, handler).isIn(names));
+        }
+        return files().anyMatch(names::contains);
+    }
+
+    /** Where its runtime looks. */
+    Stream<String> files() {
+        return switch (runtime) {
+            case PROVIDED -> Stream.of(Archive.BOOTSTRAP);
+            case JAVA, HANDLER ->
+                    Stream.of(handler.replaceFirst("::.*", "").replace('.', '/') + ".class");
+            case PYTHON ->
+                    Stream.of(".py", ".pyc", "/__init__.py")
+                            .map(handler.replaceFirst("\\.[^.]*$", "").replace('.', '/')::concat);
+            // Both the file and the export may have dots.
+            case NODE ->
+                    IntStream.range(1, handler.length())
+                            .filter(i -> handler.charAt(i) == '.')
+                            .mapToObj(i -> handler.substring(0, i).replaceFirst("^\\./", ""))
+                            .flatMap(
+                                    stem ->
+                                            Stream.of(".js", ".mjs", ".cjs", "/index.js")
+                                                    .map(stem::concat));
+        };
+    }
+
+    @Override
+    public String toString() {
+        return "--runtime " + runtime.text() + (handler.isEmpty() ? "" : " --handler " + handler);
+    }
+}

@@ -1,0 +1,157 @@
+package io.berth.ops.code;
+
+import io.berth.code.Archive;
+import io.berth.code.BadCode;
+import io.berth.code.FunctionRuntime;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds runtime and handler in code, where they are not given. Among equals it does not choose. */
+final class EntryPoints {
+    private static final Pattern SCRIPT =
+            Pattern.compile(
+                    "((src|dist|build)/)?(?!test_|conftest|.*[._](test|spec|config)\\.)[^/]+\\.(py|[mc]?js)");
+    private static final Pattern OWN_CLASS =
+            Pattern.compile(
+                    "(?!META-INF/|com/amazonaws/|software/amazon/|io/berth/worker/)[^$]+\\.class");
+    private static final Pattern USUAL_FILE =
+            Pattern.compile("(.*/)?(lambda_function|index|app|main|handler|function)");
+    private static final Pattern USUAL_NAME = Pattern.compile("(?i)(lambda_?)?handler");
+    private static final Pattern PYTHON =
+            Pattern.compile(
+                    "(?m)^(?:async +)?def +(?=(?:lambda_)?handler\\b|\\w++ *\\(\\s*_?event\\b)(\\w++)|^((?:lambda_)?handler) *=");
+    private static final Pattern NODE =
+            Pattern.compile(
+                    "\\bexports\\.(?!_)(\\w++)\\s*=|\\bexport\\s+(?:async\\s+)?(?:function|const|let|var)\\s+(\\w++)|\\b(?:exports\\s*[=,]|_exports,|export)\\s*\\{[^}]{0,500}?\\b(handler|lambdaHandler)\\b");
+    private static final String BERTH = "io/berth/worker/function/FunctionHandler";
+    private static final String LAMBDA = "com/amazonaws/services/lambda/runtime/";
+    private static final int MOST_NAMED = 4;
+
+    private final EntryPoint given;
+
+    /** By rank, the likeliest first. */
+    private final SortedMap<Integer, Set<EntryPoint>> found = new TreeMap<>();
+
+    private EntryPoints(final EntryPoint given) {
+        this.given = given;
+    }
+
+    /**
+     * Fills in what is not given.
+     *
+     * @throws BadCode where there is no handler, or several.
+     */
+    static EntryPoint complete(final EntryPoint given, final Archive archive) throws IOException {
+        if (given.runtime() == FunctionRuntime.PROVIDED
+                || given.runtime() == null && archive.names().contains(Archive.BOOTSTRAP)) {
+            return new EntryPoint(
+                    FunctionRuntime.PROVIDED, given.handler() == null ? "" : given.handler());
+        }
+        final EntryPoints search = new EntryPoints(given);
+        if (given.handler() == null) {
+            archive.read(
+                    name -> SCRIPT.matcher(name).matches() || OWN_CLASS.matcher(name).matches(),
+                    search::look);
+        } else {
+            search.findRuntime(archive);
+        }
+        return search.only();
+    }
+
+    private void findRuntime(final Archive archive) throws IOException {
+        final String classFile = given.handler().replace('.', '/') + ".class";
+        if (archive.names().contains(classFile)) {
+            archive.read(classFile::equals, this::look);
+        }
+        if (given.runtime() != null) {
+            add(1, given);
+        }
+        Stream.of(FunctionRuntime.PYTHON, FunctionRuntime.NODE, FunctionRuntime.JAVA)
+                .map(runtime -> new EntryPoint(runtime, given.handler()))
+                .filter(entry -> entry.isIn(archive.names()))
+                .forEach(entry -> add(2, entry));
+    }
+
+    private void look(final String name, final byte[] content) {
+        final String stem = name.substring(0, name.lastIndexOf('.'));
+        if (name.endsWith(".class")) {
+            lookAtClass(stem.replace('/', '.'), new String(content, StandardCharsets.ISO_8859_1));
+            return;
+        }
+        final boolean isPython = name.endsWith(".py");
+        final Matcher match =
+                (isPython ? PYTHON : NODE)
+                        .matcher(new String(content, StandardCharsets.UTF_8).replace("\uFEFF", ""));
+        while (match.find()) {
+            final String function =
+                    IntStream.rangeClosed(1, match.groupCount())
+                            .mapToObj(match::group)
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElseThrow();
+            final int rank =
+                    (USUAL_NAME.matcher(function).matches() ? 0 : 4)
+                            + (stem.contains("/") ? 2 : 0)
+                            + (USUAL_FILE.matcher(stem).matches() ? 0 : 1);
+            add(
+                    rank,
+                    new EntryPoint(
+                            isPython ? FunctionRuntime.PYTHON : FunctionRuntime.NODE,
+                            stem + '.' + function));
+        }
+    }
+
+    private void lookAtClass(final String name, final String bytes) {
+        if (hasConstant(bytes, BERTH) && hasConstant(bytes, "handle")) {
+            add(0, new EntryPoint(FunctionRuntime.HANDLER, name));
+        } else if (hasConstant(bytes, LAMBDA + "RequestHandler")
+                || hasConstant(bytes, LAMBDA + "RequestStreamHandler")) {
+            add(0, new EntryPoint(FunctionRuntime.JAVA, name));
+        }
+    }
+
+    /** A class file has each name behind its length. */
+    private static boolean hasConstant(final String bytes, final String name) {
+        return bytes.contains("\0" + (char) name.length() + name);
+    }
+
+    private void add(final int rank, final EntryPoint entry) {
+        // To people, a handler of Berth is java, too.
+        if (given.runtime() == null || given.runtime().label().equals(entry.runtime().label())) {
+            found.computeIfAbsent(rank, none -> new LinkedHashSet<>()).add(entry);
+        }
+    }
+
+    private EntryPoint only() {
+        if (found.isEmpty()) {
+            throw new BadCode(
+                    given.handler() == null
+                            ? "no handler is found in the code: name it, as in --handler app.handler for 'def handler(event, context)' in app.py, or add an executable 'bootstrap'"
+                            : "no file of the code fits --handler "
+                                    + given.handler()
+                                    + ": it is FILE.FUNCTION without the file's ending, or a Java class; if it is right, give --runtime");
+        }
+        final Set<EntryPoint> best = found.get(found.firstKey());
+        if (best.size() > 1) {
+            throw new BadCode(
+                    "the code has "
+                            + best.size()
+                            + " handlers; choose "
+                            + best.stream()
+                                    .limit(MOST_NAMED)
+                                    .map(EntryPoint::toString)
+                                    .collect(Collectors.joining(", or ")));
+        }
+        return best.iterator().next();
+    }
+}

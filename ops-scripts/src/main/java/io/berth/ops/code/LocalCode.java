@@ -1,0 +1,181 @@
+package io.berth.ops.code;
+
+import io.berth.code.Archive;
+import io.berth.code.BadCode;
+import io.berth.code.FileTrees;
+import io.berth.code.FunctionRuntime;
+import io.berth.code.SourceTree;
+import io.berth.ops.UserError;
+import io.berth.ops.output.Errors;
+import io.berth.ops.output.PlainText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A directory, zip, jar or single file of this machine as an archive, until it is closed. */
+public final class LocalCode implements AutoCloseable {
+    private final Path scratch = Files.createTempDirectory("berth-code");
+    private Archive archive;
+    private EntryPoint entry;
+
+    private LocalCode() throws IOException {}
+
+    /**
+     * @param given what is null in it is looked for in the code.
+     * @param notes hears what the user may not expect.
+     * @throws UserError where it can't be the code of a function.
+     */
+    public static LocalCode of(
+            final Path path, final EntryPoint given, final Consumer<String> notes) {
+        LocalCode code = null;
+        try {
+            code = new LocalCode();
+            code.load(built(path), given, notes);
+            return code;
+        } catch (final IOException | BadCode ex) {
+            if (code != null) {
+                code.close();
+            }
+            final Object file = ex instanceof FileSystemException known ? known.getFile() : path;
+            throw new UserError(PlainText.printable(file + ": " + Errors.reason(ex)), ex);
+        }
+    }
+
+    public Archive archive() {
+        return archive;
+    }
+
+    public EntryPoint entry() {
+        return entry;
+    }
+
+    /** Of a project of Maven or Gradle its jar, the newest: that with libraries is made last. */
+    public static Path built(final Path path) throws IOException {
+        final boolean isMaven = Files.exists(path.resolve("pom.xml"));
+        if (Files.exists(path.resolve(Archive.BOOTSTRAP))
+                || !isMaven
+                        && Stream.of("build.gradle", "build.gradle.kts")
+                                .map(path::resolve)
+                                .noneMatch(Files::exists)) {
+            return path;
+        }
+        final String output = isMaven ? "target" : "build/libs";
+        return FileTrees.list(path.resolve(output)).stream()
+                .filter(
+                        file ->
+                                file.getFileName()
+                                        .toString()
+                                        .matches(
+                                                "(?!original-).*(?<!-sources|-javadoc|-tests|-plain)\\.jar"))
+                .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
+                .orElseThrow(
+                        () ->
+                                new BadCode(
+                                        "this Java project has no jar in "
+                                                + output
+                                                + ": build it first, with "
+                                                + (isMaven ? "mvn package" : "gradle build")));
+    }
+
+    private void load(final Path path, final EntryPoint given, final Consumer<String> notes)
+            throws IOException {
+        final Path zip = scratch.resolve("code.zip");
+        if (isZip(path)) {
+            archive = Archive.of(path);
+            final String folder = folderAround(given);
+            if (folder != null) {
+                final Path unpacked = scratch.resolve("unpacked");
+                Archive.unpack(path, unpacked, bytes -> {});
+                final Path inner =
+                        FileTrees.list(unpacked).stream()
+                                .filter(one -> one.toUri().getPath().endsWith('/' + folder))
+                                .findFirst()
+                                .orElseThrow();
+                archive = new SourceTree(inner).pack(zip);
+                notes.accept(
+                        "all of the zip lies in "
+                                + PlainText.printable(folder)
+                                + ", so that is taken as the code");
+            }
+        } else {
+            archive = new SourceTree(path).pack(zip);
+        }
+        entry = EntryPoints.complete(given, archive);
+        if (entry.runtime() == FunctionRuntime.PROVIDED) {
+            checkBootstrap();
+        } else if (!entry.isIn(archive.names())
+                && archive.names().stream().noneMatch(name -> name.endsWith(".jar"))) {
+            notes.accept(
+                    PlainText.printable(
+                            "no file of the code fits " + entry + ": the function may not start"));
+        }
+    }
+
+    private static boolean isZip(final Path path) throws IOException {
+        if (!Files.isRegularFile(path)) {
+            return false;
+        }
+        final String name = path.getFileName().toString().toLowerCase(Locale.ROOT);
+        if (name.matches(".*\\.(tar|tgz|gz|xz|7z|rar|java|ts|go|rs)")) {
+            throw new BadCode(
+                    "code is a directory, a zip, a jar or a script: unpack or compile this first");
+        }
+        try (InputStream in = Files.newInputStream(path)) {
+            return name.matches(".*\\.(zip|jar)")
+                    || Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4});
+        }
+    }
+
+    /** "Compress" on a folder puts the folder itself into the zip. Null: it is not so. */
+    private String folderAround(final EntryPoint given) {
+        final List<String> names = archive.names();
+        final String folder = names.get(0).substring(0, names.get(0).indexOf('/') + 1);
+        if (folder.isEmpty() || !names.stream().allMatch(name -> name.startsWith(folder))) {
+            return null;
+        }
+        final List<String> within =
+                names.stream().map(name -> name.substring(folder.length())).toList();
+        final boolean isAround =
+                given.handler() == null
+                        ? within.stream().noneMatch(name -> name.endsWith(".class"))
+                        : !given.isIn(names) && given.isIn(within);
+        return isAround ? folder : null;
+    }
+
+    /** Of these the kernel would only say that some file is not found. */
+    private void checkBootstrap() throws IOException {
+        if (!entry.isIn(archive.names())) {
+            throw new BadCode(
+                    "runtime provided runs the file 'bootstrap' at the top of the code, and there is none");
+        }
+        archive.read(
+                Archive.BOOTSTRAP::equals,
+                (name, content) -> {
+                    final String firstLine =
+                            new String(content, StandardCharsets.UTF_8).split("\n", 2)[0];
+                    if (!firstLine.startsWith("\177ELF")
+                            && (!firstLine.startsWith("#!") || firstLine.contains("\r"))) {
+                        throw new BadCode(
+                                "'bootstrap' is a program for Linux, or a script that begins with #! and is saved with LF line ends and no byte order mark");
+                    }
+                });
+    }
+
+    @Override
+    public void close() {
+        try {
+            FileTrees.delete(scratch);
+        } catch (final IOException ignored) {
+            // It is among the temporary files.
+        }
+    }
+}

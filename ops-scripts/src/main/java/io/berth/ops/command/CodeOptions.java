@@ -1,0 +1,77 @@
+package io.berth.ops.command;
+
+import io.berth.code.FunctionRuntime;
+import io.berth.ops.code.EnvFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Option;
+
+/** How a function runs in a process of its own. */
+final class CodeOptions extends SettingOptions {
+    @Option(
+            names = "--runtime",
+            paramLabel = "NAME",
+            description =
+                    "python, node, java, or provided: the code has an executable 'bootstrap' (default: found in the code).")
+    private String runtime;
+
+    @Option(
+            names = "--env",
+            paramLabel = "NAME=VALUE",
+            description = "A variable of its environment; repeatable.")
+    private List<String> variables;
+
+    @Option(
+            names = "--env-file",
+            paramLabel = "FILE",
+            description = "Lines of NAME=VALUE; repeatable. --env counts before them.")
+    private List<Path> files;
+
+    @Option(
+            names = "--unset-env",
+            paramLabel = "NAME",
+            description = "Takes a variable away; repeatable.")
+    private List<String> unset;
+
+    @Option(
+            names = "--isolated",
+            description =
+                    "Stores the jar of --handler JAR#CLASS in the cell, and runs it in a process of its own.")
+    private Boolean isolated;
+
+    /** Null where it is not given. */
+    FunctionRuntime runtime() {
+        return runtime == null ? null : FunctionRuntime.parse(runtime);
+    }
+
+    boolean isIsolated() {
+        return given(isolated, false);
+    }
+
+    List<Path> files() {
+        return given(files, List.of());
+    }
+
+    /** An environment with what is given. */
+    Map<String, String> laidOn(final Map<String, String> base) {
+        final Map<String, String> environment = new TreeMap<>(base);
+        files().forEach(file -> environment.putAll(EnvFile.read(file)));
+        for (final String variable : given(variables, List.<String>of())) {
+            final String[] parts = variable.split("=", 2);
+            Checks.check(
+                    parts.length == 2,
+                    "--env has the form NAME=VALUE; a file is named by --env-file");
+            // Java has put this in the place of bytes that its locale does not know.
+            Checks.check(
+                    !variable.contains("\uFFFD"),
+                    "--env "
+                            + parts[0]
+                            + ": letters beyond ASCII need a locale with UTF-8, or --env-file");
+            environment.put(parts[0].strip(), parts[1]);
+        }
+        given(unset, List.<String>of()).forEach(name -> environment.remove(name.strip()));
+        return environment;
+    }
+}

@@ -1,0 +1,160 @@
+package io.berth.ops.command;
+
+import io.berth.client.FunctionSettings;
+import io.berth.code.BadCode;
+import io.berth.code.Deployment;
+import io.berth.code.FunctionRuntime;
+import io.berth.code.Manifest;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.Output;
+import io.berth.ops.UserError;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.code.EntryPoint;
+import io.berth.ops.code.LocalCode;
+import io.berth.ops.output.Errors;
+import io.berth.ops.output.PlainText;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.CodeContent;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * What a command line makes of a function, with its code packed and checked, until it is closed.
+ */
+final class FunctionChange implements AutoCloseable {
+    private FunctionSettings wanted;
+
+    /** Null: there is nothing to store. */
+    private Manifest manifest;
+
+    /** Null: the archive stays. */
+    private LocalCode local;
+
+    private final CodeOptions options;
+    private final Output output;
+
+    /**
+     * Changes nothing in the cell.
+     *
+     * @param code null: none is given.
+     * @param stored the manifest of {@code base}; asked for only where that runs in a process.
+     */
+    FunctionChange(
+            final FunctionSettings base,
+            final FunctionSettingsOptions settings,
+            final CodeOptions options,
+            final Path code,
+            final Supplier<Manifest> stored,
+            final Output output) {
+        this.options = options;
+        this.output = output;
+        final boolean wasProcess = base.kind() == SandboxKind.PROCESS;
+        final String handler = settings.handler();
+        wanted = settings.laidOn(base);
+        try {
+            if (code == null && !options.isIsolated() && !wasProcess) {
+                Checks.check(
+                        handler == null || handler.contains("#"),
+                        "--handler has the form path/of.jar#class.Name");
+                Checks.check(
+                        !options.isGiven(),
+                        "runtime and environment are for a function in a process: give --code, or --isolated with --handler JAR#CLASS");
+            } else if (code != null || handler != null || options.isGiven()) {
+                plan(code, handler, wasProcess ? stored.get() : null);
+            } else {
+                wanted = Deployment.withRuntimeOf(base, wanted);
+            }
+        } catch (final BadCode ex) {
+            close();
+            throw new UserError(ex.getMessage(), ex);
+        }
+    }
+
+    private void plan(final Path code, final String handler, final Manifest former) {
+        final Map<String, String> environment =
+                options.laidOn(former == null ? Map.of() : former.environment());
+        Checks.check(
+                code == null || handler == null || !handler.contains("#"),
+                "with --code, --handler names the class alone");
+        Checks.check(
+                code == null || !code.toString().isEmpty(),
+                "the path of the code is empty: '.' is this directory");
+        EntryPoint entry = entryPoint(handler, former);
+        if (code != null) {
+            local = LocalCode.of(code, entry, this::note);
+        } else if (wanted.kind() == SandboxKind.HANDLER) {
+            final String[] parts = CodeContent.without(wanted.code()).split("#", 2);
+            Checks.check(parts.length == 2, "--isolated needs --handler JAR#CLASS");
+            local =
+                    LocalCode.of(
+                            Path.of(parts[0]),
+                            new EntryPoint(FunctionRuntime.HANDLER, parts[1]),
+                            this::note);
+        } else {
+            Checks.check(former != null, "--isolated needs --handler JAR#CLASS");
+            Checks.check(entry.handler() != null, "another --runtime needs --code or --handler");
+        }
+        entry = local == null ? entry : local.entry();
+        manifest =
+                new Manifest(
+                        wanted.tenant(),
+                        entry.runtime(),
+                        local == null ? former.archive() : local.archive().digest(),
+                        local == null ? former.archiveBytes() : local.archive().bytes(),
+                        entry.handler(),
+                        environment,
+                        former == null ? Map.of() : former.attributes());
+    }
+
+    /** The handler stays while the runtime does. */
+    private EntryPoint entryPoint(final String handler, final Manifest former) {
+        final FunctionRuntime runtime = options.runtime();
+        return former == null
+                        || runtime != null && !runtime.label().equals(former.runtime().label())
+                ? new EntryPoint(runtime, handler)
+                : new EntryPoint(former.runtime(), handler == null ? former.handler() : handler);
+    }
+
+    /** Has the nodes store the code, if there is any, and returns the settings that name it. */
+    FunctionSettings store(final AdminSession cell, final ConnectOptions connection) {
+        if (manifest == null) {
+            return wanted;
+        }
+        cell.checkBookings("a function in a process");
+        try {
+            final FunctionSettings stored =
+                    Deployment.store(
+                            connection.code(),
+                            wanted,
+                            manifest,
+                            local == null ? null : local.archive());
+            output.out()
+                    .println(
+                            PlainText.printable(
+                                    "stored %s kB of code, for %s"
+                                            .formatted(
+                                                    PlainText.number(manifest.archiveBytes() / 1e3),
+                                                    new EntryPoint(
+                                                            manifest.runtime(),
+                                                            manifest.handler()))));
+            return stored;
+        } catch (final BadCode ex) {
+            throw new UserError(ex.getMessage(), ex);
+        } catch (final IOException ex) {
+            throw new CheckFailed(Errors.reason(ex), ex);
+        }
+    }
+
+    private void note(final String line) {
+        output.err().println("berth: " + line);
+    }
+
+    @Override
+    public void close() {
+        if (local != null) {
+            local.close();
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package io.berth.ops.command;
+
+import io.berth.client.FunctionSettings;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.Output;
+import io.berth.ops.UserError;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cell.InvokeTool;
+import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.code.ChangeWatch;
+import io.berth.ops.output.Errors;
+import io.berth.wire.NameText;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code berth run}. */
+@Command(
+        name = "run",
+        description = {
+            "Deploys a directory or file as a function, calls it and prints its result; all else goes to standard error.",
+            "Starts what is missing of the local cluster, which runs on. Another cell is used only where an option names it.",
+            "Settings are made anew, as by 'berth functions create'. Exits with 1 unless the function ran and returned."
+        })
+public final class RunCommand extends ReportingCommand {
+    /** Beyond the time limit of the run: for fetching and starting. */
+    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+
+    private static final int MOST_PAYLOAD_BYTES = 6 << 20;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "DIR|FILE",
+            description = "The code: a directory, zip, jar or script.")
+    private Path code;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PAYLOAD",
+            description = "Text in UTF-8, for most runtimes JSON (default: {}).")
+    private String payload;
+
+    @Option(names = "--payload-file", paramLabel = "FILE", description = "File with the payload.")
+    private Path payloadFile;
+
+    @Option(
+            names = "--watch",
+            description =
+                    "Do it again on each change of code, --env-file or --payload-file, until Ctrl-C.")
+    private boolean watch;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Of the function (default: that of the directory or file).")
+    private String name;
+
+    @Option(
+            names = "--tenant",
+            paramLabel = "TENANT",
+            defaultValue = "default",
+            description = "Account that owns it (default: ${DEFAULT-VALUE}).")
+    private String tenant;
+
+    @Mixin private CodeOptions process;
+
+    @Mixin private FunctionSettingsOptions settings;
+
+    @Mixin private ConnectOptions connection;
+
+    private Output aside;
+    private boolean hasCell;
+
+    @Override
+    protected void execute() {
+        settings.check();
+        Checks.check(
+                payload == null || payloadFile == null, "give PAYLOAD or --payload-file, not both");
+        Checks.check(
+                Files.exists(code),
+                code
+                        + ": no such file or directory; a function that is deployed is called by 'berth invoke'");
+        name = Names.check("--name", name == null ? nameOf(code) : name);
+        Names.check("--tenant", tenant);
+        Names.warnOfSlash(output, tenant, name);
+        aside = new Output(output.err(), output.err());
+        if (!connection.isGiven()) {
+            // A trial must not replace a function of a cell that only a variable names.
+            connection.typedOnly();
+        }
+        try (Cleanup last = new Cleanup("berth-run-end", this::tellOfCell)) {
+            if (watch) {
+                runOnEachChange();
+            } else {
+                runOnce();
+            }
+        }
+    }
+
+    /** One that Lambda's clients can say, too. */
+    static String nameOf(final Path code) {
+        final Path file = code.toAbsolutePath().normalize().getFileName();
+        final String whole = file == null ? "" : file.toString();
+        final String name =
+                (Files.isDirectory(code) ? whole : whole.replaceFirst("\\.\\w+$", ""))
+                        .replaceAll("[^\\w-]+", "-")
+                        .replaceAll("^-+|-+$", "");
+        return name.isEmpty()
+                ? "function"
+                : name.substring(0, Math.min(name.length(), NameText.MAX_BYTES));
+    }
+
+    private void runOnEachChange() {
+        final ChangeWatch changes =
+                new ChangeWatch(
+                        Stream.concat(
+                                        Stream.of(code, payloadFile).filter(Objects::nonNull),
+                                        process.files().stream())
+                                .toList());
+        do {
+            try {
+                runOnce();
+            } catch (final UserError | CheckFailed ex) {
+                output.err().println("berth: " + Errors.reason(ex));
+            }
+            output.err().println("watching " + code + "; Ctrl-C ends that");
+        } while (changes.await());
+    }
+
+    private void runOnce() {
+        final byte[] bytes =
+                payloadFile == null
+                        ? (payload == null ? "{}" : payload).getBytes(StandardCharsets.UTF_8)
+                        : InputFile.read(payloadFile, MOST_PAYLOAD_BYTES, "a payload");
+        final FunctionSettings wanted;
+        try (FunctionChange change =
+                new FunctionChange(
+                        FunctionSettings.defaults(tenant, name),
+                        settings,
+                        process,
+                        code,
+                        null,
+                        aside)) {
+            startWhatIsMissing();
+            try (AdminSession cell = connection.connect()) {
+                settings.checkLevel(cell);
+                wanted = change.store(cell, connection);
+                FunctionsCommand.create(cell, wanted, settings, aside);
+            }
+        }
+        call(bytes, START_LIMIT.plusNanos(wanted.timeoutNs()));
+    }
+
+    private void startWhatIsMissing() {
+        if (!connection.isLocal()) {
+            nameCell(connection.name());
+            return;
+        }
+        final Path directory = connection.directory();
+        final boolean isNew = !LocalCluster.isIn(directory);
+        if (isNew || !connection.localCluster().processes().allMatch(LocalProcess::isRunning)) {
+            final List<String> arguments = new ArrayList<>(List.of("--dir=" + directory));
+            if (isNew) {
+                arguments.addAll(List.of("--nodes=1", "--workers=1"));
+            }
+            final ClusterStartCommand start =
+                    CommandLine.populateCommand(
+                            new ClusterStartCommand(), arguments.toArray(String[]::new));
+            start.writeTo(aside);
+            start.run();
+        }
+        hasCell = true;
+    }
+
+    private void call(final byte[] bytes, final Duration deadline) {
+        final InvokeTool.Answer answer =
+                new InvokeTool(connection.ingress(), connection.timeout())
+                        .invoke(tenant, name, bytes, deadline, true, 1);
+        if (answer.result().length > 0) {
+            out.writeBytes(answer.result());
+            out.println();
+        }
+        output.err().println(answer.toText());
+        writeJson(answer.toMap());
+        if (!answer.returned()) {
+            throw new CheckFailed("the function did not return: " + answer.message());
+        }
+    }
+
+    private void tellOfCell() {
+        if (hasCell) {
+            final String quoted = SetUpCommand.quoted(connection.directory());
+            output.err()
+                    .println(
+                            "the cell runs on; to end it: berth cluster stop"
+                                    + (connection.isGiven() ? " --dir " + quoted : ""));
+        }
+    }
+}

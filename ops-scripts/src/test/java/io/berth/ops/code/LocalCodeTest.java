@@ -1,0 +1,86 @@
+package io.berth.ops.code;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.code.SourceTree;
+import io.berth.ops.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LocalCodeTest {
+    @TempDir private Path dir;
+    private final List<String> notes = new ArrayList<>();
+
+    /** Of {@code name:content;name:content}, with ~ for a line feed and ^ for a carriage return. */
+    private Path tree(final String files) throws IOException {
+        for (final String file : files.split(";")) {
+            final String[] parts = file.split(":", 2);
+            final Path path = dir.resolve("tree").resolve(parts[0]);
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, parts[1].replace('~', '\n').replace('^', '\r'));
+        }
+        return dir.resolve("tree");
+    }
+
+    private String entry(final Path path, final String handler) {
+        try (LocalCode code = LocalCode.of(path, new EntryPoint(null, handler), notes::add)) {
+            return (code.entry().runtime().text() + ' ' + code.entry().handler()).strip();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "hi.py:\uFEFFdef greet(event, context):^~ | | python hi.greet",
+                "a.py:def parse(event):~def lambda_handler(e, c):;test_a.py:def handler( | | python a.lambda_handler",
+                "main.py:handler = Mangum(app);other.py:def handler(e, c): | | python main.handler",
+                "index.js:exports.help = 1~module.exports.handler = f | | node index.handler",
+                "src/app.mjs:export const lambdaHandler = f;node_modules/x/index.js:exports.handler = | | node src/app.lambdaHandler",
+                "a.cjs:module.exports = { parse, handler } | | node a.handler",
+                "bootstrap:#!/bin/sh~;app.py:def handler(e, c): | | provided",
+                "p/m.py:;index.js:exports.handler = | p.m.go | python p.m.go",
+                "a/B.class: | a.B::go | java a.B::go"
+            })
+    void shouldFindTheHandlerInADirectoryAndInAZipOfItsFolder(
+            final String files,
+            final String handler,
+            final String expected,
+            @TempDir final Path other)
+            throws IOException {
+        assertEquals(expected, entry(tree(files), handler));
+        assertEquals(List.of(), notes);
+
+        assertEquals(
+                expected,
+                entry(new SourceTree(dir).pack(other.resolve("Archive.ZIP")).file(), handler));
+        assertEquals(List.of("all of the zip lies in tree/, so that is taken as the code"), notes);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a.py:def handler(;b.js:exports.handler = | | --handler a.handler, or --runtime node --handler b.handler",
+                "a.py:print(1) | | no handler is found",
+                "a.py:def handler( | b.handler | no file of the code fits",
+                "bootstrap:#!/bin/sh^~ | | LF line ends",
+                "bootstrap:\uFEFF#!/bin/sh | | byte order mark",
+                "pom.xml: | | mvn package",
+                ".DS_Store: | | has no file"
+            })
+    void shouldSayWhatWouldBeRight(final String files, final String handler, final String advice) {
+        final String line =
+                assertThrows(UserError.class, () -> entry(tree(files), handler)).getMessage();
+
+        assertTrue(line.contains(advice), line);
+    }
+}
