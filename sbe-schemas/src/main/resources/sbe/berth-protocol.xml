@@ -834,6 +834,10 @@
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="leaseNs" id="2" type="int64" description="from the lease of InitialiseCell to 30 s"/>
   </sbe:message>
+  <sbe:message name="SetMaxPayload" id="266" sinceVersion="2" description="Sets the longest payload that the cell admits; answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="maxPayloadLength" id="2" type="uint32" description="bytes, at most 6,291,556"/>
+  </sbe:message>
   <sbe:message name="Explain" id="200" sinceVersion="2" description="What the leader remembers of a call or function; answered with ExplainedCall and AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="invocationId" id="2" type="uint64" description="the call, or 0"/>
@@ -1171,6 +1175,7 @@
     <field name="correlationId" id="2" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="leaseNs" id="3" type="int64" description="as in SetLease"/>
     <field name="shortestNs" id="4" type="int64" description="the lease of InitialiseCell"/>
+    <field name="maxPayloadLength" id="5" type="int32" description="as in InitialiseCell, or the last SetMaxPayload"/>
   </sbe:message>
   <sbe:message name="ExplainedCall" id="201" sinceVersion="2" description="One call or booking, before the AdminResult that answers Explain">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>

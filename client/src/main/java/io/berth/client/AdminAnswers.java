@@ -260,6 +260,7 @@ final class AdminAnswers {
                 PolicyInfo.class,
                 reply,
                 storageOf == reply.correlationId() ? storage : null,
-                prefaces.lease);
+                prefaces.lease,
+                prefaces.maxPayloadLength);
     }
 }

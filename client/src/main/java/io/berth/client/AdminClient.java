@@ -38,6 +38,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetFeatureLevelEncoder;
 import io.berth.schemas.protocol.SetLeaseEncoder;
+import io.berth.schemas.protocol.SetMaxPayloadEncoder;
 import io.berth.schemas.protocol.SetPerSandboxEncoder;
 import io.berth.schemas.protocol.SetPolicyEncoder;
 import io.berth.schemas.protocol.SetStoragePolicyEncoder;
@@ -297,6 +298,17 @@ public final class AdminClient implements AutoCloseable {
         }
         final SetLeaseEncoder message = questions.begin(new SetLeaseEncoder());
         return questions.command("set the lease", message.leaseNs(lease.toNanos()));
+    }
+
+    /**
+     * Sets the longest payload, 0 to 6,291,556 bytes. UNSUPPORTED_VERSION: below feature level 2.
+     */
+    public AdminReply setMaxPayload(final int length) {
+        if (!knowsBookings()) {
+            return UNSUPPORTED;
+        }
+        final SetMaxPayloadEncoder message = questions.begin(new SetMaxPayloadEncoder());
+        return questions.command("set the longest payload", message.maxPayloadLength(length));
     }
 
     /** Sets when snapshots are taken and what of the log is kept, on all nodes. */

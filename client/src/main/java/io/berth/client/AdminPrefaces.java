@@ -25,6 +25,7 @@ final class AdminPrefaces {
 
     CellStatus.Bookings cell;
     PolicyInfo.Lease lease;
+    Integer maxPayloadLength;
 
     /** The question is answered. */
     void clear() {
@@ -33,6 +34,7 @@ final class AdminPrefaces {
         invocations.clear();
         cell = null;
         lease = null;
+        maxPayloadLength = null;
     }
 
     /** Keeps the message, if it is a preface of the answer to this question. */
@@ -68,6 +70,7 @@ final class AdminPrefaces {
                         new LeasePolicyDecoder().wrapAndApplyHeader(buffer, offset, header);
                 if (message.correlationId() == correlationId) {
                     lease = RecordFields.read(PolicyInfo.Lease.class, message);
+                    maxPayloadLength = message.maxPayloadLength();
                 }
             }
             default -> {}

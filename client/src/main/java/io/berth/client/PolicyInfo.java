@@ -7,9 +7,14 @@ package io.berth.client;
  * @param evacuatedZones bit z: zone z is evacuated.
  * @param storage null: the cell is below feature level 2.
  * @param lease null: the same.
+ * @param maxPayloadLength bytes; null: the same.
  */
 public record PolicyInfo(
-        PolicySettings settings, long evacuatedZones, StorageSettings storage, Lease lease) {
+        PolicySettings settings,
+        long evacuatedZones,
+        StorageSettings storage,
+        Lease lease,
+        Integer maxPayloadLength) {
     /**
      * How long a worker that hears no leader goes on beginning runs.
      *
@@ -20,7 +25,7 @@ public record PolicyInfo(
 
     /** One of a cell below feature level 2. */
     public PolicyInfo(final PolicySettings settings, final long evacuatedZones) {
-        this(settings, evacuatedZones, null, null);
+        this(settings, evacuatedZones, null, null, null);
     }
 
     /**

@@ -20,6 +20,7 @@ import io.berth.schemas.protocol.RaiseCellEpochDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetLeaseDecoder;
+import io.berth.schemas.protocol.SetMaxPayloadDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
@@ -184,6 +185,7 @@ public final class IngressAdapter {
                 || templateId == SetBookingsDecoder.TEMPLATE_ID
                 || templateId == SetPerSandboxDecoder.TEMPLATE_ID
                 || templateId == SetLeaseDecoder.TEMPLATE_ID
+                || templateId == SetMaxPayloadDecoder.TEMPLATE_ID
                 || templateId >= ChangeFunctionDecoder.TEMPLATE_ID
                         && templateId <= ListVersionsDecoder.TEMPLATE_ID
                 || templateId == ListHeldCallsDecoder.TEMPLATE_ID

@@ -23,6 +23,7 @@ import io.berth.placement.OperatorRequests.RaiseCellEpoch;
 import io.berth.placement.OperatorRequests.RestoreZone;
 import io.berth.placement.OperatorRequests.SetBookings;
 import io.berth.placement.OperatorRequests.SetLease;
+import io.berth.placement.OperatorRequests.SetMaxPayload;
 import io.berth.placement.OperatorRequests.SetPerSandbox;
 import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
@@ -64,6 +65,7 @@ import io.berth.schemas.protocol.RestoreZoneDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetLeaseDecoder;
+import io.berth.schemas.protocol.SetMaxPayloadDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
@@ -108,6 +110,7 @@ final class OperatorDecoder extends IngressDecoder {
             case DescribeCellEpochDecoder.TEMPLATE_ID -> read(of(new DescribeCellEpochDecoder()));
             case SetBookingsDecoder.TEMPLATE_ID -> read(of(new SetBookingsDecoder()));
             case SetPerSandboxDecoder.TEMPLATE_ID -> read(of(new SetPerSandboxDecoder()));
+            case SetMaxPayloadDecoder.TEMPLATE_ID -> read(of(new SetMaxPayloadDecoder()));
             case SetLeaseDecoder.TEMPLATE_ID -> read(of(new SetLeaseDecoder()));
             case ListHeldCallsDecoder.TEMPLATE_ID -> read(of(new ListHeldCallsDecoder()));
             case ChangeFunctionDecoder.TEMPLATE_ID -> read(of(new ChangeFunctionDecoder()));
@@ -259,6 +262,10 @@ final class OperatorDecoder extends IngressDecoder {
     private SetPerSandbox read(final SetPerSandboxDecoder m) {
         return new SetPerSandbox(
                 session, m.correlationId(), text(m::getTenant), text(m::getName), m.perSandbox());
+    }
+
+    private SetMaxPayload read(final SetMaxPayloadDecoder m) {
+        return new SetMaxPayload(session, m.correlationId(), m.maxPayloadLength());
     }
 
     private SetLease read(final SetLeaseDecoder m) {

@@ -3,6 +3,7 @@ package io.berth.node;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.placement.state.CellSettings;
+import io.berth.wire.PayloadLimits;
 import java.security.SecureRandom;
 
 /**
@@ -56,7 +57,9 @@ final class CellConfiguration {
         s.maxSandboxes = number(from, "max.sandboxes", s.maxSandboxes, 1 << 20);
         s.maxInvocations = number(from, "max.invocations", s.maxInvocations, 1 << 20);
         s.maxStartsPerWorker = number(from, "max.starts.per.worker", s.maxStartsPerWorker, 10_000);
-        s.maxPayloadLength = (int) from.size(PREFIX + "max.payload", s.maxPayloadLength, 0, 65_536);
+        final long payload =
+                from.size(PREFIX + "max.payload", PayloadLimits.WHOLE, 0, PayloadLimits.WHOLE);
+        s.maxPayloadLength = PayloadLimits.meantBy((int) payload);
         s.bestOf = number(from, "best.of", s.bestOf, 64);
     }
 

@@ -5,9 +5,11 @@ import static io.berth.placement.state.RecordTable.NONE;
 import io.berth.placement.OperatorMessages.PolicyReply;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.wire.PayloadLimits;
 
 /** The policy in force: set and shown. */
 final class CellPolicy {
@@ -86,5 +88,19 @@ final class CellPolicy {
         answer.evacuatedZones = isSet ? state.cell.get(CellTable.EVACUATED_ZONES) : 0;
         answer.preface = isSet ? core.leases.describe() : null;
         core.operators.send(answer, sessionId, correlationId);
+    }
+
+    RejectReason setMaxPayload(final long length) {
+        if (!state.isInitialised()) {
+            return RejectReason.NOT_INITIALISED;
+        }
+        if (!state.level.isAtLeast(2)) {
+            return RejectReason.UNSUPPORTED_VERSION;
+        }
+        if (!Limits.isIn(length, 0, PayloadLimits.WHOLE)) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        state.settings = state.settings.with(settings -> settings.maxPayloadLength = (int) length);
+        return RejectReason.NONE;
     }
 }

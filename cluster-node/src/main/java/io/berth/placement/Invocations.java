@@ -23,6 +23,7 @@ import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.wire.PayloadLimits;
 
 /** The life of an invocation: QUEUED, PLACED, one end. */
 final class Invocations {
@@ -220,8 +221,16 @@ final class Invocations {
                 invocation,
                 state.nowNs()
                         + turnNs
+                        + transferNs(state.settings.maxPayloadLength())
                         + state.sandboxes.get(sandbox, SandboxTable.TIMEOUT_NS)
                         + state.settings.timeoutMarginNs());
+    }
+
+    /** So long after a revoke a run may begin whose payload was on its way (rule 42). */
+    private long transferNs(final long payloadLength) {
+        return payloadLength > PayloadLimits.INLINE && state.level.isAtLeast(2)
+                ? PayloadLimits.LONGEST_TRANSFER_NS
+                : 0;
     }
 
     /** The caller gives a placement back: revoked unless it has begun. */
@@ -262,6 +271,7 @@ final class Invocations {
                     invocation,
                     table.get(invocation, InvocationTable.GRANTED_AT_NS)
                             + state.settings.placementExpiryNs()
+                            + transferNs(table.get(invocation, InvocationTable.PAYLOAD_LENGTH))
                             + state.sandboxes.get(sandbox, SandboxTable.TIMEOUT_NS)
                             + state.settings.timeoutMarginNs());
         }

@@ -50,7 +50,8 @@ final class Leases {
     /** Null below feature level 2. */
     Preface.OfPolicy describe() {
         return state.level.isAtLeast(2)
-                ? new Preface.OfPolicy(leaseNs(), state.settings.leaseNs())
+                ? new Preface.OfPolicy(
+                        leaseNs(), state.settings.leaseNs(), state.settings.maxPayloadLength())
                 : null;
     }
 

@@ -173,6 +173,19 @@ public final class OperatorRequests {
         }
     }
 
+    /** Sets the longest payload that the cell admits, in bytes. */
+    public record SetMaxPayload(long sessionId, long correlationId, long maxPayloadLength)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(266, timestampNs).add(sessionId).add(correlationId).add(maxPayloadLength);
+            if (!log.core.epochs.refuses(sessionId, correlationId)) {
+                final RejectReason reason = log.core.cellPolicy.setMaxPayload(maxPayloadLength);
+                log.core.operators.answer(sessionId, correlationId, 0, 0, reason);
+            }
+        }
+    }
+
     /** Sets the lease of workers that take bookings (rule 51). */
     public record SetLease(long sessionId, long correlationId, long leaseNs)
             implements IngressMessage {

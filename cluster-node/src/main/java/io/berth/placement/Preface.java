@@ -103,11 +103,11 @@ public interface Preface {
         }
     }
 
-    /** The lease in force, and that of the settings. */
-    record OfPolicy(long leaseNs, long shortestNs) implements Preface {
+    /** The lease in force, that of the settings, and the longest payload. */
+    record OfPolicy(long leaseNs, long shortestNs, int maxPayloadLength) implements Preface {
         @Override
         public void digest(final StateDigest digest) {
-            digest.add(leaseNs).add(shortestNs);
+            digest.add(leaseNs).add(shortestNs).add(maxPayloadLength);
         }
 
         @Override

@@ -37,6 +37,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetLeaseEncoder;
+import io.berth.schemas.protocol.SetMaxPayloadEncoder;
 import io.berth.schemas.protocol.SetPerSandboxEncoder;
 import io.berth.schemas.protocol.SetPolicyEncoder;
 import io.berth.schemas.protocol.SetTenantEncoder;
@@ -239,6 +240,13 @@ final class InboundSamples {
                                 .wrapAndApplyHeader(buffer(), 0, HEADER)
                                 .clientId(1)
                                 .calls(2)));
+        samples.put(
+                "setMaxPayload",
+                bytes(
+                        new SetMaxPayloadEncoder()
+                                .wrapAndApplyHeader(buffer(), 0, HEADER)
+                                .correlationId(1)
+                                .maxPayloadLength(2)));
         samples.put(
                 "setLease",
                 bytes(

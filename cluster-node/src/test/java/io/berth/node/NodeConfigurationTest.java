@@ -45,7 +45,7 @@ class NodeConfigurationTest {
         assertEquals(10_000_000_000L, configuration.sessionTimeoutNs());
         assertEquals(1 << 20, configuration.logTermLength());
         assertEquals(2_500_000_000L, configuration.cell().leaseNs());
-        assertEquals(65_536, configuration.cell().maxPayloadLength());
+        assertEquals(6_291_556, configuration.cell().maxPayloadLength());
         assertEquals(1, configuration.cell().featureLevel());
     }
 

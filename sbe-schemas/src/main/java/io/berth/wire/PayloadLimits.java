@@ -27,4 +27,9 @@ public final class PayloadLimits {
     public static final long LONGEST_TRANSFER_NS = 120_000_000_000L;
 
     private PayloadLimits() {}
+
+    /** The limit that somebody means by this size: 6 MiB stands for {@link #WHOLE}. */
+    public static int meantBy(final int size) {
+        return size == 6 << 20 ? WHOLE : size;
+    }
 }

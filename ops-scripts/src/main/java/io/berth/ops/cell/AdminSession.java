@@ -246,6 +246,11 @@ public class AdminSession implements AutoCloseable {
         order("set the policy", () -> client.setPolicy(settings));
     }
 
+    /** Sets the longest payload, in bytes. */
+    public void setMaxPayload(final int length) {
+        order("set the longest payload", () -> client.setMaxPayload(length));
+    }
+
     /** Sets the lease of workers. */
     public void setLease(final Duration lease) {
         order("set the lease", () -> client.setLease(lease));

@@ -1,6 +1,7 @@
 package io.berth.ops.cell;
 
 import io.berth.client.CallId;
+import io.berth.client.CallListener;
 import io.berth.client.InvokeClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.PayloadSource;
@@ -11,13 +12,14 @@ import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
+import io.berth.wire.CallAttributes;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Invokes one function once. */
 public final class InvokeTool {
@@ -26,10 +28,24 @@ public final class InvokeTool {
 
     private final String ingress;
     private final Duration connectTimeout;
+    private CallAttributes attributes = CallAttributes.NONE;
+    private PrintStream streamTo;
 
     public InvokeTool(final String ingress, final Duration connectTimeout) {
         this.ingress = ingress;
         this.connectTimeout = connectTimeout;
+    }
+
+    /** Calls ask for the end of their log. */
+    public InvokeTool withLogTail() {
+        attributes = attributes.withLogTail(true);
+        return this;
+    }
+
+    /** Results are printed as they come; that of an answer is only the text of a function error. */
+    public InvokeTool streamingTo(final PrintStream out) {
+        streamTo = out;
+        return this;
     }
 
     /**
@@ -46,7 +62,10 @@ public final class InvokeTool {
             long invocationId,
             CallId callId,
             String message,
-            byte[] result) {
+            byte[] result,
+            long resultBytes,
+            int version,
+            String logTail) {
         /** Whether the function ran and returned. */
         public boolean returned() {
             return end == ClientEnd.RAN && reason == EndReason.NONE;
@@ -65,7 +84,8 @@ public final class InvokeTool {
             return String.format(
                     Locale.ROOT,
                     "%s; %s, ended after %.2f ms, run time %.2f ms",
-                    message,
+                    (returned() ? "returned" : message)
+                            + (version == 0 ? "" : "; version " + version),
                     placed,
                     totalUs / 1e3,
                     runUs / 1e3);
@@ -84,7 +104,9 @@ public final class InvokeTool {
             map.put("invocationId", Long.toUnsignedString(invocationId));
             map.put("callId", callId == null ? null : callId.toString());
             map.put("message", message);
-            map.put("resultBytes", result.length);
+            map.put("resultBytes", resultBytes);
+            map.put("version", version);
+            map.put("logTail", logTail);
             return map;
         }
 
@@ -107,16 +129,14 @@ public final class InvokeTool {
             final Duration deadline,
             final boolean mayWait,
             final int priority) {
-        final AtomicReference<Answer> answer = new AtomicReference<>();
+        final Listener listener = new Listener(tenant + "/" + name, streamTo);
         try (InvokeClient client =
                 InvokeClient.connect(
                         new InvokeClientContext()
                                 .ingressEndpoints(ingress)
                                 .settings(ClientSettings.defaults().withSlots(SLOTS, SLOTS))
-                                .listener(
-                                        outcome ->
-                                                answer.set(
-                                                        answerOf(outcome, tenant + "/" + name))))) {
+                                .listener(listener))) {
+            listener.client = client;
             if (!client.workUntil(
                             () -> client.isReady() || !client.refusal().isEmpty(),
                             connectTimeout.toNanos())
@@ -129,16 +149,19 @@ public final class InvokeTool {
                             .payloadLength(payload.length)
                             .deadlineNs(deadline.toNanos())
                             .mayWait(mayWait)
-                            .priority(priority);
-            client.invoke(request, new BytesSource(payload));
-            if (!client.workUntil(
-                    () -> answer.get() != null, deadline.plus(AFTER_DEADLINE).toNanos())) {
+                            .priority(priority)
+                            .attributes(attributes)
+                            .wantsStream(streamTo != null);
+            client.invoke(request, PayloadSource.of(payload));
+            if (!client.workUntil(listener::isDone, deadline.plus(AFTER_DEADLINE).toNanos())) {
                 throw new CheckFailed("the call has no end although its deadline has passed");
             }
         } catch (final IllegalArgumentException ex) {
             throw new UserError(ex.getMessage(), ex);
+        } finally {
+            listener.finish();
         }
-        return answer.get();
+        return listener.answer;
     }
 
     /** Why a client has no session after the time to connect. */
@@ -157,11 +180,8 @@ public final class InvokeTool {
                         + " ms";
     }
 
-    private static Answer answerOf(final CallOutcome outcome, final String function) {
-        final byte[] result = new byte[outcome.result() == null ? 0 : outcome.resultLength()];
-        if (result.length > 0) {
-            outcome.result().getBytes(outcome.resultOffset(), result);
-        }
+    private static Answer answerOf(
+            final CallOutcome outcome, final String function, final long resultBytes) {
         return new Answer(
                 outcome.end(),
                 outcome.reason(),
@@ -175,23 +195,58 @@ public final class InvokeTool {
                 outcome.invocationId(),
                 CallId.of(outcome),
                 outcome.text(function),
-                result);
+                outcome.resultBytes(),
+                resultBytes,
+                outcome.version(),
+                new String(outcome.attributes().logTail(), StandardCharsets.UTF_8));
     }
 
-    /** A payload that is there as bytes. */
-    private record BytesSource(DirectBuffer payloadBuffer) implements PayloadSource {
-        BytesSource(final byte[] bytes) {
-            this(new UnsafeBuffer(bytes));
+    /** Hears of the one call. */
+    private static final class Listener implements CallListener {
+        private final String function;
+
+        /** Null: the result comes whole. */
+        private final StreamPrinter printer;
+
+        private InvokeClient client;
+        private Answer answer;
+
+        Listener(final String function, final PrintStream streamTo) {
+            this.function = function;
+            printer = streamTo == null ? null : new StreamPrinter(streamTo);
         }
 
         @Override
-        public int payloadOffset() {
-            return 0;
+        public void onCallEnded(final CallOutcome outcome) {
+            answer =
+                    answerOf(
+                            outcome,
+                            function,
+                            printer == null ? outcome.resultLength() : printer.bytes());
         }
 
         @Override
-        public int payloadLength() {
-            return payloadBuffer.capacity();
+        public void onResultPart(
+                final PayloadSource call,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
+            printer.print(buffer, offset, length, client::wake);
+        }
+
+        @Override
+        public int resultUnread(final PayloadSource call) {
+            return printer.unread();
+        }
+
+        boolean isDone() {
+            return answer != null || printer != null && printer.isBroken();
+        }
+
+        void finish() {
+            if (printer != null) {
+                printer.finish();
+            }
         }
     }
 }

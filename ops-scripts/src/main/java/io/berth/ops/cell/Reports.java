@@ -138,6 +138,7 @@ public final class Reports {
                 IntStream.range(0, ZONES).filter(policy::isEvacuated).boxed().toList());
         if (policy.lease() != null) {
             map.put("leaseMs", policy.lease().leaseNs() / NS_PER_MS);
+            map.put("maxPayloadBytes", policy.maxPayloadLength());
         }
         if (policy.storage() != null) {
             map.put("snapshotLogMb", policy.storage().snapshotLogBytes() >> 20);

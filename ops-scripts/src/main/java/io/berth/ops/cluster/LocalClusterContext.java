@@ -54,7 +54,7 @@ public final class LocalClusterContext {
             new ArrayList<>(List.of("-Xms256m", "-Xmx256m", "-Xmn176m"));
 
     private final List<String> workerJvmOptions =
-            new ArrayList<>(List.of("-Xms32m", "-Xmx192m", GO_ON_WITHOUT_MEMORY));
+            new ArrayList<>(List.of("-Xms32m", "-Xmx768m", GO_ON_WITHOUT_MEMORY));
     private final Map<String, String> nodeProperties = new LinkedHashMap<>();
     private final Map<String, String> workerProperties = new LinkedHashMap<>();
     private final Map<Integer, String> workerLabels = new TreeMap<>();

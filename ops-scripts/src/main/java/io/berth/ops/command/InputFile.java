@@ -33,4 +33,17 @@ final class InputFile {
         }
         return bytes;
     }
+
+    /** The same for standard input. */
+    static byte[] readInput(final int mostBytes, final String what) {
+        try {
+            final byte[] bytes = System.in.readNBytes(mostBytes + 1);
+            Checks.check(
+                    bytes.length <= mostBytes,
+                    what + " has at most " + mostBytes + " bytes; standard input has more");
+            return bytes;
+        } catch (final IOException ex) {
+            throw new UserError("cannot read standard input: " + Errors.reason(ex), ex);
+        }
+    }
 }

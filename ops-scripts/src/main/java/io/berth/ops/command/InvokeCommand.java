@@ -1,10 +1,14 @@
 package io.berth.ops.command;
 
+import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.InvokeTool;
+import io.berth.ops.output.PlainText;
+import io.berth.wire.PayloadLimits;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.ArgGroup;
@@ -21,7 +25,7 @@ import picocli.CommandLine.Option;
             "A synthetic function takes the run time in microseconds as its payload, as in --payload 2500."
         })
 public final class InvokeCommand extends ReportingCommand {
-    private static final int MOST_BYTES = 65_536;
+    private static final int MOST_BYTES = PayloadLimits.WHOLE;
     private static final int LAST_CLASS = 2;
 
     @Mixin private FunctionOptions function;
@@ -39,7 +43,7 @@ public final class InvokeCommand extends ReportingCommand {
         @Option(
                 names = "--payload-file",
                 paramLabel = "FILE",
-                description = "File with the payload, up to 64 KiB.")
+                description = "File with the payload, up to 6 MB; - is standard input.")
         private Path file;
     }
 
@@ -68,6 +72,17 @@ public final class InvokeCommand extends ReportingCommand {
                             + " (default: ${DEFAULT-VALUE}).")
     private int priority;
 
+    @Option(
+            names = "--logs",
+            description = "Also print the last 4 KiB of the call's log, to standard error.")
+    private boolean logs;
+
+    @Option(
+            names = "--stream",
+            description =
+                    "Print the result as it comes, byte for byte, up to 200 MiB; a function error goes to standard error.")
+    private boolean stream;
+
     @Mixin private ConnectOptions connection;
 
     @Override
@@ -77,18 +92,25 @@ public final class InvokeCommand extends ReportingCommand {
                 priority >= 0 && priority <= LAST_CLASS,
                 "--priority is 0, 1 or 2, not " + priority);
         final byte[] bytes = payloadBytes();
+        final InvokeTool tool = new InvokeTool(connection.ingress(), connection.timeout());
+        if (logs) {
+            tool.withLogTail();
+        }
+        if (stream) {
+            tool.streamingTo(out);
+        }
         final InvokeTool.Answer answer =
-                new InvokeTool(connection.ingress(), connection.timeout())
-                        .invoke(
-                                function.tenant(),
-                                function.name(),
-                                bytes,
-                                deadline,
-                                !noWait,
-                                priority);
-        if (answer.result().length > 0) {
+                tool.invoke(function.tenant(), function.name(), bytes, deadline, !noWait, priority);
+        if (stream) {
+            Checks.check(!out.checkError(), "cannot write the result to standard output");
+            tell(new String(answer.result(), StandardCharsets.UTF_8));
+        } else if (answer.result().length > 0) {
             out.writeBytes(answer.result());
             out.println();
+        }
+        tell(answer.logTail());
+        if (logs && answer.logTail().isEmpty() && answer.end() == ClientEnd.RAN) {
+            tell("no log came with the result");
         }
         output.err().println(answer.toText());
         if (answer.callId() != null && answer.reason() != EndReason.NOT_ALLOWED) {
@@ -98,14 +120,29 @@ public final class InvokeCommand extends ReportingCommand {
         if (answer.reason() == EndReason.UNKNOWN_FUNCTION) {
             throw new CheckFailed(AdminSession.noFunction(function.tenant(), function.name()));
         }
+        if (answer.reason() == EndReason.PAYLOAD_TOO_LARGE) {
+            tell("the cell's limit: berth policy show, berth policy set --max-payload");
+        }
         if (!answer.returned()) {
             throw new CheckFailed("the function did not return: " + answer.message());
         }
     }
 
+    private void tell(final String text) {
+        text.lines()
+                .forEach(
+                        line ->
+                                output.err()
+                                        .println(PlainText.printable(line.replace("\t", "    "))));
+    }
+
     private byte[] payloadBytes() {
         if (payload.file != null) {
-            return InputFile.read(payload.file, MOST_BYTES, "a payload");
+            final boolean isInput =
+                    payload.file.toString().equals("-") && !Files.exists(payload.file);
+            return isInput
+                    ? InputFile.readInput(MOST_BYTES, "a payload")
+                    : InputFile.read(payload.file, MOST_BYTES, "a payload");
         }
         final byte[] bytes =
                 payload.text == null ? new byte[0] : payload.text.getBytes(StandardCharsets.UTF_8);

@@ -49,6 +49,7 @@ public final class PolicyCommand {
 
         @Mixin private StorageOptions storage;
         @Mixin private LeaseOptions lease;
+        @Mixin private PayloadOptions payload;
 
         @Override
         void check() {
@@ -56,9 +57,11 @@ public final class PolicyCommand {
                     policy.isGiven()
                             || storage.isGiven()
                             || lease.isGiven()
+                            || payload.isGiven()
                             || featureLevel != null,
                     "nothing to set: give an option");
             storage.check();
+            payload.check();
             Checks.range("--feature-level", featureLevel, FeatureLevel.FIRST, FeatureLevel.NEWEST);
             policy.check();
             checkFeatureLevel();
@@ -82,8 +85,15 @@ public final class PolicyCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final PolicyInfo known = cell.policy();
+            if (payload.isGiven() && known.maxPayloadLength() == null) {
+                throw new CheckFailed(
+                        "--max-payload needs feature level 2: see berth cluster status");
+            }
             if (lease.isGiven()) {
                 cell.setLease(lease.wanted(known.lease()));
+            }
+            if (payload.isGiven()) {
+                cell.setMaxPayload(payload.bytes());
             }
             if (storage.isGiven()) {
                 cell.setStorage(storage.changed(known.storage()));
@@ -95,7 +105,7 @@ public final class PolicyCommand {
                 cell.setFeatureLevel(featureLevel);
             }
             final Map<String, Object> report = show(Reports.of(cell.policy()));
-            if (policy.isGiven() || storage.isGiven() || lease.isGiven()) {
+            if (policy.isGiven() || storage.isGiven() || lease.isGiven() || payload.isGiven()) {
                 SettingChanges.between(Reports.of(known), report, report.keySet())
                         .forEach(out::println);
             }
