@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.isolation.GuestEnd.Cause;
+import io.netty.channel.Channel;
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -16,6 +19,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +34,7 @@ class LauncherContractTest {
     private static final Map<LauncherKind, Scripts> OPEN = new HashMap<>();
     @TempDir static Path directory;
 
-    @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)
+    @Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest
     @EnumSource(names = {"BUBBLEWRAP", "RUNC", "PLAIN"})
     @interface EachKind {}
@@ -214,5 +219,22 @@ class LauncherContractTest {
                         Path.of("/proc/" + Scripts.processesWith("up; sleep 102").get(0).pid())));
         guest.kill();
         Scripts.endOf(guest);
+    }
+
+    @Test
+    void shouldLetAFrozenGuestGoOnOnlyAfterItsThaw() throws Exception {
+        Scripts.assumeCgroups();
+        final Scripts scripts = scripts(LauncherKind.BUBBLEWRAP);
+        final CompletableFuture<Channel> connection = new CompletableFuture<>();
+        final Guest guest =
+                scripts.launcher.launch(
+                        scripts.spec(Scripts.ASK_WORKER, Map.of()), connection::complete);
+        final Channel channel = connection.get(Programs.PATIENCE_SECONDS, TimeUnit.SECONDS);
+        guest.freeze();
+        Scripts.saying("go").accept(channel);
+        assertEquals("worker", scripts.run(Scripts.ASK_WORKER));
+        assertEquals(0, guest.output().available());
+        guest.thaw();
+        assertEquals("go", Scripts.outputOf(guest));
     }
 }

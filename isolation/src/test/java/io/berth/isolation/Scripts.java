@@ -1,6 +1,7 @@
 package io.berth.isolation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.config.ProcessProperties;
@@ -62,7 +63,7 @@ final class Scripts implements AutoCloseable {
         try {
             return HostCgroups.REAL.find();
         } catch (final IOException none) {
-            return org.junit.jupiter.api.Assumptions.abort(none.getMessage());
+            return abort(none.getMessage());
         }
     }
 

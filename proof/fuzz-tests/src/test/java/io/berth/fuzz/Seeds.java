@@ -303,6 +303,8 @@ final class Seeds {
         final String worker =
                 "berth.worker.name=w\nberth.worker.endpoint=127.0.0.1:4000\n"
                         + "berth.cluster.ingress=0=a:1,1=b:2\nberth.worker.labels=gpu, arm\n"
+                        + "berth.worker.network.allow=10.0.0.0/8:80-90,[::1]:53\n"
+                        + "berth.worker.endpoint.url=http://a:9000\n"
                         + "berth.worker.zone=3\nberth.worker.memory.mb=4096\nberth.worker.drain=5s\n";
         return List.of(
                 text("\u0000" + node),

@@ -58,6 +58,7 @@ class LayersTest {
         "schemas,         history wire contract placement cluster node client worker simulation explore bench ops proof",
         "wire,            history placement cluster node client worker simulation explore bench ops proof",
         "config,          history wire contract placement cluster node client worker simulation explore bench ops proof",
+        "isolation,       transport history schemas wire placement cluster node client worker simulation explore bench ops proof",
         "metrics,         transport history placement cluster node client worker simulation explore bench ops proof",
         "control,         code transport history placement cluster node client worker simulation explore bench ops proof",
         "code,            transport history placement cluster node worker simulation explore bench ops proof",

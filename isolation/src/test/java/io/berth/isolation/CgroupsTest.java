@@ -1,0 +1,172 @@
+package io.berth.isolation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Against directories that are laid out as the kernel's are. */
+class CgroupsTest {
+    private static final String UNIT = "cgroup/system.slice/berth-worker.service/";
+    private static final String SELF = Long.toString(ProcessHandle.current().pid());
+
+    @TempDir Path root;
+    private HostCgroups host;
+
+    @BeforeEach
+    void makeUpAUnitOnVersion2() throws IOException {
+        host = new HostCgroups(root.resolve("proc"));
+        put(
+                "proc/self/mountinfo",
+                "1 0 8:1 / / rw - ext4 /dev/a rw\n30 1 0:26 / "
+                        + root
+                        + "/cgroup rw shared:4 - cgroup2 cgroup2 rw,nsdelegate");
+        put("proc/self/cgroup", "0::/system.slice/berth-worker.service");
+        put("proc/self/status", "Uid: 104 104 104 104");
+        cgroup(UNIT);
+        put(UNIT + "cgroup.type", "domain");
+    }
+
+    @Test
+    void shouldMoveTheWorkerToALeafAndLimitEachGuest() throws IOException {
+        put("proc/sys/kernel/pid_max", "32768");
+        put(UNIT + "pids.max", "5000");
+        final Cgroup own = host.find();
+        final Limits guest = own.createForGuests("all", host.maxTasks(own)).create("1");
+        for (final String optional :
+                List.of("memory.swap.max", "memory.oom.group", "cgroup.freeze")) {
+            put(UNIT + "all/1/" + optional, "");
+        }
+        guest.limitMemory(256 << 20);
+        guest.setFrozen(true);
+        Programs.run(List.of("sh"), guest.joinScript());
+
+        assertEquals(List.of(SELF, "1000"), get(UNIT + "berth-main/", "cgroup.procs cpu.weight"));
+        assertEquals(
+                List.of("+memory +pids +cpu", "5000"),
+                get(UNIT, "cgroup.subtree_control pids.max"));
+        assertEquals(
+                List.of("+memory +pids +cpu", "2500", ""),
+                get(UNIT + "all/", "cgroup.subtree_control pids.max cgroup.procs"));
+        assertEquals(
+                List.of("268435456", "0", "1", "64", "1024", "1", "0"),
+                get(
+                        UNIT + "all/1/",
+                        "memory.max memory.swap.max memory.oom.group cpu.weight pids.max cgroup.freeze cgroup.procs"));
+    }
+
+    @Test
+    void shouldReadWhatTheKernelCounts() throws IOException {
+        final Limits guest = host.find().createForGuests("all", 10).create("1");
+        put(UNIT + "all/1/memory.events", "max 7\noom 1\noom_kill 0");
+        put(UNIT + "all/1/memory.current", "5");
+        assertFalse(guest.ranOutOfMemory());
+        assertEquals(5, guest.peakMemoryBytes());
+        put(UNIT + "all/1/memory.events", "max 7\noom 1\noom_kill 2\noom_group_kill 0");
+        put(UNIT + "all/1/memory.peak", "9");
+        assertTrue(guest.ranOutOfMemory());
+        assertEquals(9, guest.peakMemoryBytes());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "proc/self/status,Uid: 0 0 0 0,is not delegated",
+        UNIT + "cgroup.procs,1,is not delegated",
+        UNIT + "cgroup.controllers,cpu pids,lacks the controller",
+        "proc/self/cgroup,'',has no cgroups"
+    })
+    void shouldSayWhyThereIsNone(final String file, final String content, final String why)
+            throws IOException {
+        put(file, content);
+        assertTrue(assertThrows(IOException.class, host::find).getMessage().contains(why));
+    }
+
+    @Test
+    void shouldTakeASharedCgroupThatSystemdHasMarked() throws IOException {
+        assumeTrue(
+                Files.getFileStore(root).supportsFileAttributeView("user"),
+                "no extended attributes");
+        put(UNIT + "cgroup.procs", "1\n" + SELF);
+        Files.setAttribute(root.resolve(UNIT), "user:delegate", new byte[] {'1'});
+        assertEquals(List.of(root.resolve(UNIT)), host.find().directories());
+    }
+
+    @Test
+    void shouldPutASecondWorkersGuestsBesideTheLeaf() throws IOException {
+        put("proc/self/cgroup", "0::/system.slice/berth-worker.service/berth-main");
+        assertEquals(List.of(root.resolve(UNIT)), host.find().directories());
+    }
+
+    @Test
+    void shouldDoWithoutTheProcessorsController() throws IOException {
+        put(UNIT + "cgroup.controllers", "memory pids");
+        host.find().createForGuests("all", 10).create("1").limitMemory(1 << 30);
+        assertEquals(
+                List.of("+memory +pids", "", ""),
+                get(UNIT, "cgroup.subtree_control berth-main/cpu.weight all/1/cpu.weight"));
+    }
+
+    @Test
+    void shouldVacateTheTopOfAContainerButNotThatOfTheHost() throws IOException {
+        put("proc/self/cgroup", "0::/");
+        put("proc/self/status", "Uid: 0 0 0 0");
+        cgroup("cgroup/");
+        host.find().createForGuests("all", 10);
+        assertFalse(Files.exists(root.resolve("cgroup/berth-main")));
+        put("cgroup/cgroup.type", "domain");
+        host.find().createForGuests("all", 10);
+        assertEquals(List.of(SELF), get("cgroup/berth-main/", "cgroup.procs"));
+    }
+
+    @Test
+    void shouldPreferVersion1WhereThatHasTheMemory() throws IOException {
+        final StringBuilder mounts = new StringBuilder(get("proc/self/", "mountinfo").get(0));
+        for (final String controllers : List.of("memory", "pids", "cpu,cpuacct")) {
+            Files.createDirectories(root.resolve(controllers));
+            mounts.append(
+                    "\n31 1 0:27 /docker/a %s/%2$s rw - cgroup cgroup rw,%2$s"
+                            .formatted(root, controllers));
+        }
+        put("proc/self/mountinfo", mounts.toString());
+        put(
+                "proc/self/cgroup",
+                "3:memory:/docker/a\n2:pids:/docker/a\n1:cpu,cpuacct:/docker/a\n0::/");
+
+        host.find().createForGuests("all", 10).create("1").limitMemory(256 << 20);
+
+        assertEquals(
+                List.of("268435456", "1024", "512", "256"),
+                get(
+                        "",
+                        "memory/all/1/memory.limit_in_bytes pids/all/1/pids.max cpu,cpuacct/all/cpu.shares cpu,cpuacct/all/1/cpu.shares"));
+    }
+
+    private void cgroup(final String directory) throws IOException {
+        put(directory + "cgroup.controllers", "cpuset cpu io memory pids");
+        put(directory + "cgroup.subtree_control", "");
+        put(directory + "cgroup.procs", SELF);
+    }
+
+    private void put(final String file, final String content) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), content + "\n");
+    }
+
+    private List<String> get(final String directory, final String files) {
+        return Stream.of(files.split(" "))
+                .map(file -> KernelFiles.read(root.resolve(directory + file)))
+                .toList();
+    }
+}

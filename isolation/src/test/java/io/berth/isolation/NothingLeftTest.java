@@ -1,0 +1,190 @@
+package io.berth.isolation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code -Dberth.starts=10000} for more starts. */
+@Tag("long")
+class NothingLeftTest {
+    private static final int STARTS = Integer.getInteger("berth.starts", 300);
+    private static final String STUBBORN =
+            "trap '' TERM HUP; touch $TMPDIR/file; sleep 200 & " + Scripts.ASK_WORKER + "; wait";
+
+    @TempDir Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"BUBBLEWRAP,1", "RUNC,20", "PLAIN,10"})
+    @Timeout(3_600)
+    void shouldLeaveNothingOfManyStarts(final LauncherKind kind, final int fewer)
+            throws IOException {
+        Scripts.assumeCgroups();
+        final List<ProcessHandle> processes;
+        final Path workspace;
+        try (Scripts scripts = Scripts.of(kind, directory)) {
+            workspace = scripts.workspace();
+            awaitOnlyTheSpare(workspace);
+            final int descriptors = descriptors();
+            for (int start = 0; start < STARTS / fewer; start++) {
+                startAndEnd(scripts, start);
+            }
+            awaitOnlyTheSpare(workspace);
+            // Jars that were opened since.
+            assertEquals(descriptors, descriptors(), 10);
+            processes = ProcessHandle.current().descendants().toList();
+        }
+        awaitNothing(workspace, processes);
+    }
+
+    private static void startAndEnd(final Scripts scripts, final int start) throws IOException {
+        if (start % 3 == 0) {
+            assertEquals("worker", scripts.run("sleep 200 & " + Scripts.ASK_WORKER));
+            return;
+        }
+        final Guest guest = scripts.start(STUBBORN);
+        if (start % 3 == 1) {
+            assertEquals("worker", Scripts.nextLine(guest.output()));
+            guest.freeze();
+        }
+        guest.kill();
+        assertEquals(GuestEnd.Cause.KILLED, Scripts.endOf(guest).cause());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BUBBLEWRAP,true,false",
+        "BUBBLEWRAP,true,true",
+        "BUBBLEWRAP,false,false",
+        "RUNC,false,true",
+        "PLAIN,false,false",
+        "PLAIN,false,true"
+    })
+    void shouldLeaveNothingOfAKilledWorker(
+            final LauncherKind kind, final boolean cgroups, final boolean sweeperDiesToo)
+            throws IOException {
+        Scripts.assumeHostCan(kind);
+        Scripts.assumeCgroups();
+        final Path state = directory.resolve("worker/sandboxes");
+        final Process worker =
+                new ProcessBuilder(
+                                Scripts.java(
+                                        System.getProperty("java.class.path"),
+                                        NothingLeftTest.class,
+                                        directory.toString(),
+                                        kind.name(),
+                                        "" + cgroups))
+                        .start();
+        try {
+            final Path workspace = Path.of(Scripts.nextLine(worker.getInputStream()));
+            Launchers.cleanUp(state);
+            assertTrue(Files.exists(workspace), "that of a living worker stays");
+            final List<ProcessHandle> processes = worker.descendants().toList();
+            if (sweeperDiesToo) {
+                final List<ProcessHandle> sweeper =
+                        Scripts.processesWith("berth-sweeper " + workspace);
+                sweeper.forEach(ProcessHandle::destroyForcibly);
+                Scripts.awaitGone(sweeper);
+            }
+            worker.destroyForcibly().onExit().join();
+            if (sweeperDiesToo) {
+                assertTrue(Files.exists(workspace));
+                Launchers.cleanUp(state);
+            }
+            awaitNothing(workspace, processes);
+        } finally {
+            worker.destroyForcibly().onExit().join();
+            Launchers.cleanUp(state);
+        }
+    }
+
+    @Test
+    void shouldSpareAProcessThatHasGotTheNumberOfAGuest() throws IOException {
+        final Process other = new ProcessBuilder("cat").start();
+        try {
+            final PidFile old =
+                    PidFile.in(Files.createDirectories(directory.resolve("berth-sandboxes-1/1")));
+            old.write(other.pid());
+            assertTrue(old.file().toFile().setLastModified(1_000));
+            Launchers.cleanUp(directory);
+            assertEquals(List.of(), KernelFiles.list(directory));
+        } finally {
+            Programs.send(other, "");
+        }
+        assertEquals(0, other.onExit().join().exitValue());
+    }
+
+    /** A worker with a running and a frozen guest. */
+    public static void main(final String[] arguments) throws IOException {
+        final Scripts scripts =
+                new Scripts(
+                        IsolationSettings.defaults().withKind(LauncherKind.valueOf(arguments[1])),
+                        Path.of(arguments[0]),
+                        Boolean.parseBoolean(arguments[2]));
+        Scripts.nextLine(scripts.start(STUBBORN).output());
+        final Guest idle = scripts.start(STUBBORN);
+        Scripts.nextLine(idle.output());
+        idle.freeze();
+        System.out.println(scripts.workspace());
+        System.in.read();
+    }
+
+    /** A cgroup can't go while it has a process, and a mount namespace goes with its last one. */
+    private static void awaitOnlyTheSpare(final Path workspace) throws IOException {
+        for (final Path parent : madeFor(workspace)) {
+            Programs.await(
+                    "one guest in " + parent,
+                    () ->
+                            KernelFiles.list(parent).stream()
+                                            .filter(
+                                                    path ->
+                                                            path.getFileName()
+                                                                    .toString()
+                                                                    .matches("\\d+"))
+                                            .count()
+                                    == 1);
+        }
+        for (final ProcessHandle router : Scripts.processesWith("rp_filter")) {
+            Programs.await(
+                    "one link",
+                    () ->
+                            KernelFiles.words(Path.of("/proc/" + router.pid(), "net/dev")).stream()
+                                            .filter(word -> word.matches("g\\d+:.*"))
+                                            .count()
+                                    == 1);
+        }
+    }
+
+    private void awaitNothing(final Path workspace, final List<ProcessHandle> processes)
+            throws IOException {
+        Scripts.awaitGone(processes);
+        for (final Path path : madeFor(workspace)) {
+            Programs.await("the removal of " + path, () -> !Files.exists(path));
+        }
+        assertFalse(
+                KernelFiles.read(Path.of("/proc/self/mountinfo")).contains(directory.toString()));
+    }
+
+    private static List<Path> madeFor(final Path workspace) {
+        return Stream.concat(
+                        Stream.of(workspace),
+                        Scripts.assumeCgroups().directories().stream()
+                                .map(own -> own.resolve(workspace.getFileName())))
+                .toList();
+    }
+
+    private static int descriptors() {
+        return KernelFiles.list(Path.of("/proc/self/fd")).size();
+    }
+}

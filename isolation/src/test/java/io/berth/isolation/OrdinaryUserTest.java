@@ -1,0 +1,75 @@
+package io.berth.isolation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A worker that is not root and has no cgroups. */
+@Tag("long")
+class OrdinaryUserTest {
+    private static final int NOBODY = 65_534;
+
+    @ParameterizedTest
+    @EnumSource(names = {"BUBBLEWRAP", "RUNC"})
+    void shouldConfineAndLimitGuests(final LauncherKind kind, @TempDir final Path directory)
+            throws IOException {
+        Scripts.assumeHostCan(kind);
+        if (!GuestUser.WORKER_IS_ROOT) {
+            main(directory.toString(), kind.name());
+            return;
+        }
+        // The user can't read root's own.
+        final List<String> copies = new ArrayList<>();
+        for (final String entry : System.getProperty("java.class.path").split(":")) {
+            if (entry.matches(
+                            ".*/((isolation|sbe-schemas)/target/|(sbe-schemas|netty|jackson|junit|opentest4j)-)[^/]*")
+                    && Files.exists(Path.of(entry))) {
+                copies.add(directory + "/" + copies.size());
+                Programs.run(List.of("cp", "-rL", entry, copies.get(copies.size() - 1)), "");
+            }
+        }
+        Programs.run(List.of("chown", "-R", NOBODY + ":" + NOBODY, directory.toString()), "");
+        final List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "env",
+                                "-C",
+                                directory.toString(),
+                                "setpriv",
+                                "--reuid=" + NOBODY,
+                                "--regid=" + NOBODY,
+                                "--clear-groups",
+                                "--no-new-privs"));
+        command.addAll(
+                Scripts.java(
+                        String.join(":", copies),
+                        OrdinaryUserTest.class,
+                        directory.toString(),
+                        kind.name()));
+        Programs.run(command, "");
+    }
+
+    public static void main(final String... arguments) throws IOException {
+        final Scripts scripts =
+                new Scripts(
+                        IsolationSettings.defaults().withKind(LauncherKind.valueOf(arguments[1])),
+                        Path.of(arguments[0]),
+                        false);
+        try (scripts) {
+            assertEquals("worker", scripts.run(Scripts.ASK_WORKER));
+            LauncherContractTest.assertConfined(scripts);
+            assertEquals("1024", scripts.run("ulimit -Hu"));
+            final Guest greedy = scripts.start("dd if=/dev/zero bs=128M count=1 | sleep 40");
+            assertEquals(GuestEnd.Cause.OUT_OF_MEMORY, Scripts.endOf(greedy).cause());
+        }
+        assertEquals(List.of(), KernelFiles.list(scripts.state));
+    }
+}
