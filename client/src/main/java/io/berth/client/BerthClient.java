@@ -196,6 +196,11 @@ public final class BerthClient implements AutoCloseable {
         return ready;
     }
 
+    /** Whether it takes no more calls: it was closed, or has failed and told the error handler. */
+    public boolean isClosed() {
+        return closing;
+    }
+
     /**
      * Completes every open future as far as its end is known, says goodbye, and frees everything.
      */
@@ -283,7 +288,13 @@ public final class BerthClient implements AutoCloseable {
         int handle = handles.getValue(function);
         if (handle == UNKNOWN) {
             final int slash = function.indexOf('/');
-            handle = client.function(function.substring(0, slash), function.substring(slash + 1));
+            final String tenant = function.substring(0, slash);
+            final String name = function.substring(slash + 1);
+            handle = client.function(tenant, name);
+            if (handle == UNKNOWN) {
+                handle = client.replaceFunction(tenant, name);
+                handles.values().remove(handle);
+            }
             if (handle != UNKNOWN) {
                 handles.put(function, handle);
             }

@@ -137,6 +137,11 @@ public final class InvokeClient implements AutoCloseable {
         return protocol.function(tenant, name);
     }
 
+    /** For a name that {@link #function} had no room for; its handle was another's until now. */
+    int replaceFunction(final String tenant, final String name) {
+        return protocol.replaceFunction(tenant, name);
+    }
+
     /**
      * Starts a call of the function in the request with the payload of the attachment.
      *

@@ -92,6 +92,11 @@ public final class ClientProtocol {
         return core.functions.handle(tenant, name);
     }
 
+    /** Where {@link #function} has no room: takes the handle of a name without an open call. */
+    public int replaceFunction(final String tenant, final String name) {
+        return core.functions.replace(tenant, name, core.calls);
+    }
+
     /**
      * Starts a call. It ends exactly once through {@link ClientOutput#callEnded}, which may be
      * before this returns.

@@ -4,6 +4,7 @@ import io.berth.schemas.protocol.FunctionRouteDecoder;
 import io.berth.wire.Route;
 import io.berth.wire.SplitMix;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.agrona.collections.Object2ObjectHashMap;
 
@@ -81,6 +82,8 @@ final class FunctionNames {
     private final List<Entry> entries = new ArrayList<>();
     private final Object2ObjectHashMap<String, Entry> byName = new Object2ObjectHashMap<>();
 
+    private int lastReplaced;
+
     FunctionNames(final int capacity) {
         this.capacity = capacity;
     }
@@ -99,6 +102,34 @@ final class FunctionNames {
             entries.add(entry);
             byName.put(key, entry);
         }
+        return entry.handle;
+    }
+
+    /**
+     * Gives a new name the handle of one that no open call has, each in turn.
+     *
+     * @return {@link #FULL} where all are in use.
+     */
+    int replace(final String tenant, final String name, final CallTable calls) {
+        final BitSet used = new BitSet(entries.size());
+        for (int i = 0; i < calls.used(); i++) {
+            final Call call = calls.at(i);
+            if (call.state != Call.State.FREE && find(call.request.functionHandle()) != null) {
+                used.set(call.request.functionHandle());
+            }
+        }
+        final int later = used.nextClearBit(lastReplaced + 1);
+        final Entry old = find(later < entries.size() ? later : used.nextClearBit(0));
+        if (old == null) {
+            return FULL;
+        }
+        forget(old); // an answer for it may be under way
+        final Entry entry = new Entry(old.handle, tenant, name);
+        entry.generation = old.generation;
+        entries.set(entry.handle, entry);
+        byName.remove(old.tenant + '/' + old.name);
+        byName.put(tenant + '/' + name, entry);
+        lastReplaced = entry.handle;
         return entry.handle;
     }
 

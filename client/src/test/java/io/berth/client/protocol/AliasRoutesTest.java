@@ -172,4 +172,20 @@ class AliasRoutesTest {
         call();
         assertEquals(List.of("resolve"), said());
     }
+
+    @Test
+    void shouldGiveANewNameNeitherTheHandleOfAnOpenCallNorALateAnswer() {
+        connect(2);
+        final long open = call();
+        said();
+        assertEquals(-1, client.replaceFunction("t", "g"));
+
+        client.cancel(nowNs, open);
+        assertEquals(0, client.replaceFunction("t", "g"));
+        client.invoke(
+                nowNs, new InvokeRequest().reset().functionHandle(0).deadlineNs(SECOND_NS), "");
+        answer(1, 0);
+        assertEquals(List.of(), said());
+        assertEquals(1, client.function("t", "f:live"));
+    }
 }
