@@ -64,6 +64,8 @@
     <junit.version>5.13.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
+    <!-- Tests of the front end: AWS's own client and signer. -->
+    <aws.sdk.version>2.59.7</aws.sdk.version>
     <!-- Tests that take long or need a quiet machine: only in profile long-tests. -->
     <excludedGroups>long</excludedGroups>
     <berth.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</berth.opens>
@@ -115,6 +117,12 @@
         <groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version>
         <type>pom</type><scope>import</scope>
       </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${aws.sdk.version}</version>
+        <type>pom</type><scope>import</scope>
+      </dependency>
+      <!-- ArchUnit and AWS's SDK ask for different versions. -->
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
     </dependencies>

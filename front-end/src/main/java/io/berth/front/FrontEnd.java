@@ -7,7 +7,9 @@ import io.berth.front.cell.CellClients;
 import io.berth.front.http.Gate;
 import io.berth.front.http.HttpServer;
 import io.berth.front.http.Routes;
+import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.Invoker;
+import io.berth.front.invoke.Streams;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import java.io.IOException;
@@ -40,6 +42,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private Routes routes() {
         final Routes routes = new Routes();
         final Invoker invoker = Invoker.of(cell.calls());
+        final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
+        new InvokeRoutes(invoker, streams, settings.calls(), cell::has).addTo(routes);
 
         HealthRoutes.add(routes, this);
         return routes;
@@ -74,7 +78,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     @Override
     public String whyNotLive() {
-        return null;
+        return cell.calls().isClosed() ? "its client of the cell has ended" : null;
     }
 
     @Override

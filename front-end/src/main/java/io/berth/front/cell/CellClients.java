@@ -6,6 +6,7 @@ import io.berth.client.BerthClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.front.http.LambdaError;
+import io.berth.wire.NameText;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -74,6 +75,18 @@ public final class CellClients implements AutoCloseable {
             askedNs = System.nanoTime();
             asking.unlock();
         }
+    }
+
+    /** Whether the cell has that function, version or alias. Blocks. */
+    public boolean has(final FunctionName function) {
+        if (!NameText.isPossible(function.name())) {
+            return false;
+        }
+        return function.isLatest()
+                ? ask(cell -> cell.describeFunction(function.tenant(), function.name())) != null
+                : ask(cell -> cell.versions().read(function.tenant(), function.name()))
+                                .find(function.qualifier())
+                        != null;
     }
 
     private void awaitTurn() {

@@ -3,6 +3,7 @@ package io.berth.front.cell;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
+import io.berth.wire.Qualifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
  * @param qualifier a version, an alias or {@code $LATEST}; null: none was said.
  */
 public record FunctionName(String tenant, String region, String name, String qualifier) {
-    public static final String LATEST = "$LATEST";
+    public static final String LATEST = Qualifier.LATEST;
     public static final String ACCOUNT = "000000000000";
 
     /** Both as Lambda's API defines them: refusals quote them. */

@@ -24,7 +24,8 @@ import java.util.function.Consumer;
 
 /** Serves routes over HTTP/1.1, with a thread for every two processors. */
 public final class HttpServer implements AutoCloseable {
-    static final int THREADS =
+    /** That serve connections. */
+    public static final int THREADS =
             Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
 
     /** Tells a connection to take no further request. */
@@ -41,7 +42,7 @@ public final class HttpServer implements AutoCloseable {
                     NioIoHandler.newFactory());
     private final ChannelGroup connections = new DefaultChannelGroup(threads.next());
     private final HttpLimits limits;
-    private final Traffic traffic;
+    final Traffic traffic;
     private final Dispatcher dispatcher;
     private Channel listener;
 

@@ -12,16 +12,20 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 
 /** A request with its whole body. For one thread at a time. */
 public final class Request {
+    public static final String SDK_INVOCATION_ID = "amz-sdk-invocation-id";
+
+    private static final Pattern ID = Pattern.compile("[0-9a-f-]{36}");
     private static final byte[] NOTHING = {};
 
     private final HttpRequest head;
     private final QueryStringDecoder uri;
     private final InetSocketAddress peer;
     private final Gate gate;
-    private final String id = newId();
+    private final String id;
     private Route route;
     private String[] segments;
     private byte[] body = NOTHING;
@@ -31,6 +35,8 @@ public final class Request {
         this.head = head;
         this.peer = peer;
         this.gate = gate;
+        final String ofSdk = header(SDK_INVOCATION_ID);
+        id = ofSdk != null && ID.matcher(ofSdk).matches() ? ofSdk : newId();
         uri =
                 QueryStringDecoder.builder()
                         .semicolonIsNormalChar(true)
@@ -52,7 +58,7 @@ public final class Request {
         route = routes.find(method(), segments);
     }
 
-    /** What its answer has as {@code x-amzn-RequestId}, unless the route sets another. */
+    /** What its answer has as {@code x-amzn-RequestId}: the same in each attempt of an SDK. */
     public String id() {
         return id;
     }

@@ -27,8 +27,19 @@ public final class Routes {
     }
 
     private final List<Route> routes = new ArrayList<>();
-    private final Executor blocking = pool("berth-front-blocking", BLOCKING_THREADS);
+    private final Executor blocking;
     private final Route unknown = new Route("*", "/*", Routes::refuse).open();
+
+    public Routes() {
+        this(pool("berth-front-blocking", BLOCKING_THREADS));
+    }
+
+    /**
+     * @param blocking runs the handlers that wait.
+     */
+    public Routes(final Executor blocking) {
+        this.blocking = blocking;
+    }
 
     /**
      * @param method {@code *}: any.

@@ -1,0 +1,121 @@
+package io.berth.front.invoke;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+
+/** What an Invoke says beside the function's name, checked as Lambda checks it. */
+final class InvokeInput {
+    private static final int MAX_CLIENT_CONTEXT = 3_583;
+    private static final List<String> TYPES = List.of("RequestResponse", "Event", "DryRun");
+    private static final List<String> LOG_TYPES = List.of("None", "Tail");
+    private static final String NOT_JSON =
+            "Could not parse request body into json: Could not parse payload into json: ";
+
+    /** The names in a payload are its caller's, and not worth keeping. */
+    private static final JsonFactory PARSERS =
+            JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
+
+    private InvokeInput() {}
+
+    /** Refuses the kinds of call that Berth does not have. */
+    static boolean isDryRun(final Request request) {
+        final String type = choice(request, "X-Amz-Invocation-Type", "invocationType", TYPES);
+        if (type.equals("Event")) {
+            throw LambdaError.unsupported("The invocation type Event");
+        }
+        // To ignore these would break what their sender relies on.
+        if (request.header("X-Amz-Tenant-Id") != null) {
+            throw LambdaError.unsupported("TenantId");
+        }
+        if (request.header("X-Amz-Durable-Execution-Name") != null) {
+            throw LambdaError.unsupported("DurableExecutionName");
+        }
+        return type.equals("DryRun");
+    }
+
+    static boolean wantsLogTail(final Request request) {
+        return choice(request, "X-Amz-Log-Type", "logType", LOG_TYPES).equals("Tail");
+    }
+
+    /**
+     * @param allowed the first is the default.
+     */
+    private static String choice(
+            final Request request,
+            final String header,
+            final String field,
+            final List<String> allowed) {
+        final String value = request.headers().get(header, allowed.get(0));
+        if (!allowed.contains(value)) {
+            throw LambdaError.validation(
+                    List.of(
+                            LambdaError.violation(
+                                    value, field, "satisfy enum value set: " + allowed)));
+        }
+        return value;
+    }
+
+    /** Its JSON; empty: there is none. */
+    static String clientContext(final Request request) {
+        final String encoded = request.headers().get("X-Amz-Client-Context", "");
+        if (encoded.isEmpty()) {
+            return "";
+        }
+        try {
+            final byte[] json = Base64.getDecoder().decode(encoded);
+            if (encoded.length() <= MAX_CLIENT_CONTEXT && skim(json) == JsonToken.START_OBJECT) {
+                return UTF_8.newDecoder().decode(ByteBuffer.wrap(withoutMark(json))).toString();
+            }
+        } catch (final IOException | IllegalArgumentException ignored) {
+            // One line says what would be right.
+        }
+        throw LambdaError.invalidContent(
+                "Client context must be a JSON object in Base64, of at most "
+                        + MAX_CLIENT_CONTEXT
+                        + " bytes.");
+    }
+
+    /** JSON, or nothing. */
+    static byte[] payload(final Request request) {
+        final byte[] payload = withoutMark(request.body());
+        try {
+            return skim(payload) == null ? new byte[0] : payload;
+        } catch (final IOException ex) {
+            throw LambdaError.invalidContent(NOT_JSON + ex.getMessage());
+        }
+    }
+
+    /** Files of Windows begin with a byte order mark, or are in UTF-16. Runtimes read neither. */
+    private static byte[] withoutMark(final byte[] text) {
+        final int first = text.length < 3 ? 0 : (text[0] & 0xFF) << 8 | text[1] & 0xFF;
+        if (first == 0xFFFE || first == 0xFEFF) {
+            return new String(text, StandardCharsets.UTF_16).getBytes(UTF_8);
+        }
+        return first == 0xEFBB && text[2] == (byte) 0xBF
+                ? Arrays.copyOfRange(text, 3, text.length)
+                : text;
+    }
+
+    /** Reads over one value, keeping nothing. @return its first token; null: there is none. */
+    static JsonToken skim(final byte[] json) throws IOException {
+        try (JsonParser parser = PARSERS.createParser(json)) {
+            final JsonToken first = parser.nextToken();
+            if (parser.skipChildren().nextToken() != null) {
+                throw new JsonParseException(parser, "More than one value");
+            }
+            return first;
+        }
+    }
+}

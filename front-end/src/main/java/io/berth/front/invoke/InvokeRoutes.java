@@ -1,0 +1,156 @@
+package io.berth.front.invoke;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.client.CallId;
+import io.berth.client.InvocationResult;
+import io.berth.client.InvokeOptions;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.Chunks;
+import io.berth.front.http.Json;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import io.berth.front.http.Response;
+import io.berth.front.http.Routes;
+import io.berth.wire.CallAttributes;
+import io.berth.wire.PayloadLimits;
+import io.berth.wire.Qualifier;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Invoke and InvokeWithResponseStream. */
+public final class InvokeRoutes {
+    private static final String EXECUTED_VERSION = "X-Amz-Executed-Version";
+
+    private final Invoker invoker;
+    private final Streams streams;
+    private final InvokeOptions options;
+    private final Predicate<FunctionName> exists;
+
+    /**
+     * @param exists asks the cell, for a DryRun; may block.
+     */
+    public InvokeRoutes(
+            final Invoker invoker,
+            final Streams streams,
+            final InvokeOptions options,
+            final Predicate<FunctionName> exists) {
+        this.invoker = invoker;
+        this.streams = streams;
+        this.options = options;
+        this.exists = exists;
+    }
+
+    public void addTo(final Routes routes) {
+        add(routes, "/2015-03-31/functions/{name}/invocations", this::invoke);
+        add(routes, "/2021-11-15/functions/{name}/response-streaming-invocations", this::stream);
+    }
+
+    private void add(
+            final Routes routes,
+            final String path,
+            final Function<Invocation, CompletableFuture<Response>> run) {
+        final Routes.Handler handler =
+                request -> {
+                    final Invocation call = read(request);
+                    return InvokeInput.isDryRun(request)
+                            ? CompletableFuture.supplyAsync(
+                                    () -> dryRun(call.function()), routes.blocking())
+                            : run.apply(call);
+                };
+        routes.add("POST", path, handler).maxBody(PayloadLimits.WHOLE).runsFunction().forPage();
+    }
+
+    private Invocation read(final Request request) {
+        final FunctionName function = FunctionName.of(request);
+
+        final CallAttributes asked =
+                CallAttributes.NONE
+                        .withClientContext(InvokeInput.clientContext(request))
+                        .withLogTail(InvokeInput.wantsLogTail(request));
+        return Invocation.of(
+                request, function, InvokeInput.payload(request), options.withAttributes(asked));
+    }
+
+    private Response dryRun(final FunctionName function) {
+        if (!exists.test(function)) {
+            throw Outcomes.notFound(function);
+        }
+        return Response.empty(204);
+    }
+
+    private CompletableFuture<Response> invoke(final Invocation call) {
+        return invoker.invoke(call)
+                .thenApply(
+                        result -> {
+                            final LambdaError refusal = Outcomes.refusal(call.function(), result);
+                            final Response response =
+                                    refusal == null ? answer(call, result) : refusal.response();
+                            return result.invocationId() == 0
+                                    ? response
+                                    : response.header(
+                                            "X-Berth-Call-Id",
+                                            CallId.of(result.invocationId()).toString());
+                        });
+    }
+
+    private static Response answer(final Invocation call, final InvocationResult result) {
+        final CallAttributes asked = call.options().attributes();
+        final Response response =
+                result.isOk()
+                        ? Response.of(200, Response.JSON, result.payload())
+                        : Response.of(
+                                        200,
+                                        Response.JSON,
+                                        FunctionError.of(result, asked.requestId()).json())
+                                .header("X-Amz-Function-Error", "Unhandled");
+        if (asked.wantsLogTail()) {
+            response.header("X-Amz-Log-Result", logOf(result));
+        }
+        return response.header(EXECUTED_VERSION, Qualifier.nameOf(result.version()));
+    }
+
+    private CompletableFuture<Response> stream(final Invocation call) {
+
+        final FunctionName function = call.function();
+        final CallAttributes asked = call.options().attributes();
+        return streams.open(call)
+                .thenApply(
+                        bytes -> {
+                            final Chunks events =
+                                    new EventStream(
+                                            bytes,
+                                            () ->
+                                                    completion(
+                                                            function,
+                                                            asked,
+                                                            bytes.result().join()));
+                            return Response.streamed(200, EventStream.CONTENT_TYPE, events)
+                                    .header(EXECUTED_VERSION, Qualifier.nameOf(bytes.version()));
+                        });
+    }
+
+    private static ObjectNode completion(
+            final FunctionName function,
+            final CallAttributes asked,
+            final InvocationResult result) {
+        final ObjectNode completion = Json.object();
+        final LambdaError lost = Outcomes.refusal(function, result);
+        if (lost != null) {
+            completion.put("ErrorCode", lost.type()).put("ErrorDetails", lost.getMessage());
+        } else if (!result.isOk()) {
+            final FunctionError error = FunctionError.of(result, asked.requestId());
+            completion
+                    .put("ErrorCode", error.type())
+                    .put("ErrorDetails", new String(error.json(), UTF_8));
+        }
+        return asked.wantsLogTail() ? completion.put("LogResult", logOf(result)) : completion;
+    }
+
+    private static String logOf(final InvocationResult result) {
+        return Base64.getEncoder().encodeToString(result.attributes().logTail());
+    }
+}

@@ -1,0 +1,43 @@
+package io.berth.front.invoke;
+
+import io.berth.front.http.LambdaError;
+import io.berth.wire.PayloadLimits;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+
+/** Opens streamed calls, no more at a time than there is memory for. Safe from any thread. */
+public final class Streams {
+    /** What the client keeps of a stream, and the part that is on its way to the peer. */
+    private static final int BYTES_EACH = 4 * PayloadLimits.WINDOW;
+
+    private final Invoker invoker;
+    private final Semaphore room;
+
+    public Streams(final Invoker invoker, final long memoryBytes) {
+        this.invoker = invoker;
+        room = new Semaphore((int) (memoryBytes / BYTES_EACH));
+    }
+
+    /**
+     * @return completes with the first byte or the end, so that a refusal, by which it fails, can
+     *     still have its status. What it gives must be read to its end or abandoned.
+     */
+    public CompletableFuture<StreamedResult> open(final Invocation call) {
+        final int shares = 1 + call.payload().length / BYTES_EACH;
+        if (!room.tryAcquire(shares)) {
+            throw LambdaError.busy("there is a stream for each MiB of berth.front.body.memory");
+        }
+        return CompletableFuture.completedFuture(call)
+                .thenCompose(invoker::stream)
+                .whenComplete(
+                        (stream, failure) -> {
+                            if (failure != null) {
+                                room.release(shares);
+                            }
+                        })
+                .thenCompose(
+                        stream ->
+                                new StreamedResult(stream, () -> room.release(shares))
+                                        .begin(call.function()));
+    }
+}

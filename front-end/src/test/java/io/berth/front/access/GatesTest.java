@@ -1,0 +1,198 @@
+package io.berth.front.access;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.front.http.Gate;
+import io.berth.front.http.Peer;
+import io.berth.front.http.Response;
+import io.berth.front.http.Routes;
+import io.berth.front.http.Served;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+
+/** Signatures are made by the signer of AWS's SDK. */
+class GatesTest {
+    private static final Instant NOW = Instant.parse("2026-03-01T00:01:00Z");
+    private static final String TARGET = "/api/f%3A%24LATEST/?b=2&a-b=%2A~&a=x%20y&a=%C3%A4&empty=";
+    private static final String DENIED = "403 AccessDeniedException";
+    private static final String INVALID = "403 InvalidSignatureException";
+    private static final String UNKNOWN = "403 UnrecognizedClientException";
+
+    @TempDir Path directory;
+    private AccessKeys keys;
+    private Served served;
+
+    private void serve(final Gate gate) throws IOException {
+        final Routes routes = new Routes();
+        final Routes.BlockingHandler who =
+                request ->
+                        Response.of(
+                                200,
+                                null,
+                                (request.tenant() + " in " + request.caller().region())
+                                        .getBytes(UTF_8));
+        routes.addBlocking("*", "/api/*", who);
+        routes.addBlocking("*", "/page", who).forPage();
+        routes.addBlocking("*", "/closed", request -> Response.empty(204));
+        routes.addBlocking("*", "/open", request -> Response.empty(204)).open();
+        served = new Served(routes, gate, Served.ROOMY);
+    }
+
+    private AccessKey serveWithKey() throws IOException {
+        keys = AccessKeys.loadOrMake(directory.resolve("access.keys"));
+        serve(new KeyGate(keys, Clock.fixed(NOW, ZoneOffset.UTC)));
+        return keys.add("shop");
+    }
+
+    @AfterEach
+    void end() {
+        served.close();
+    }
+
+    private static String signed(final AccessKey key, final long laterS, final String service) {
+        final SdkHttpRequest request =
+                AwsV4HttpSigner.create()
+                        .sign(
+                                sign ->
+                                        sign.identity(
+                                                        AwsCredentialsIdentity.create(
+                                                                key.id(), key.secret()))
+                                                .request(
+                                                        SdkHttpRequest.builder()
+                                                                .method(SdkHttpMethod.POST)
+                                                                .uri(
+                                                                        "http://localhost:9000"
+                                                                                + TARGET)
+                                                                .putHeader("X-Note", "two  blanks")
+                                                                .build())
+                                                .payload(
+                                                        ContentStreamProvider.fromUtf8String("[1]"))
+                                                .putProperty(
+                                                        AwsV4HttpSigner.SERVICE_SIGNING_NAME,
+                                                        service)
+                                                .putProperty(
+                                                        AwsV4HttpSigner.REGION_NAME, "eu-west-1")
+                                                .putProperty(
+                                                        AwsV4HttpSigner.SIGNING_CLOCK,
+                                                        Clock.fixed(
+                                                                NOW.plusSeconds(laterS),
+                                                                ZoneOffset.UTC)))
+                        .request();
+        final List<String> headers = new ArrayList<>();
+        request.forEachHeader((name, values) -> headers.add(name + ": " + values.get(0)));
+        return Peer.request("POST " + TARGET, "[1]", headers.toArray(String[]::new));
+    }
+
+    private String answerTo(final String request) throws IOException {
+        return served.connect().send(request).answer().summary();
+    }
+
+    @Test
+    void shouldNameTheTenantOfAKeyUntilItIsWithdrawn() throws IOException {
+        final String request = signed(serveWithKey(), -299, "lambda");
+        assertEquals("200 shop in eu-west-1", answerTo(request));
+        assertEquals("200 bank in eu-west-1", answerTo(signed(keys.add("bank"), 0, "lambda")));
+
+        Files.writeString(keys.file(), "");
+        keys.refresh(line -> {});
+        assertEquals(UNKNOWN, answerTo(request));
+        assertEquals(
+                "403 MissingAuthenticationTokenException", served.ask("GET /closed", "").summary());
+        assertEquals(204, served.ask("GET /open", "").status());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POST,PUT",
+        "/api/f,/api/g",
+        "/api/f%3A%24LATEST/,/closed",
+        "b=2,b=3",
+        "b=2,b=2&c=1",
+        "[1],[2]",
+        "localhost,other",
+        "blanks,tabs",
+        "T000100Z,T000101Z"
+    })
+    void shouldRefuseWhatWasChangedAfterSigning(final String signed, final String sent)
+            throws IOException {
+        assertEquals(INVALID, answerTo(signed(serveWithKey(), 0, "lambda").replace(signed, sent)));
+    }
+
+    @Test
+    void shouldRefuseAnotherSecretTimeServiceOrForm() throws IOException {
+        final AccessKey key = serveWithKey();
+        assertEquals(
+                INVALID, answerTo(signed(new AccessKey(key.id(), "", "another"), 0, "lambda")));
+        assertEquals(INVALID, answerTo(signed(key, 301, "lambda")));
+        assertEquals(INVALID, answerTo(signed(key, -301, "lambda")));
+        assertEquals(INVALID, answerTo(signed(key, 0, "sqs")));
+        for (final String missing : List.of("host;", "Credential=", "T000100Z")) {
+            assertEquals(
+                    "403 IncompleteSignatureException",
+                    answerTo(signed(key, 0, "lambda").replace(missing, "")));
+        }
+    }
+
+    @Test
+    void shouldLetATicketToThePageAloneUntilItExpires() throws IOException {
+        final AccessKey key = serveWithKey();
+        final String bearer = "Authorization: Bearer ";
+        final String ticket = bearer + key.ticket(NOW);
+
+        assertEquals("200 shop in us-east-1", served.ask("GET /page", "", ticket).summary());
+        assertEquals(DENIED, served.ask("GET /closed", "", ticket).summary());
+        assertEquals(
+                DENIED, served.ask("GET /page", "", ticket.replaceFirst("\\.", ".9")).summary());
+        assertEquals(
+                DENIED,
+                served.ask("GET /page", "", bearer + key.ticket(NOW.minusSeconds(1))).summary());
+    }
+
+    @Test
+    void shouldTakeEveryKeyForDefaultWhileThereAreNone() throws IOException {
+        serve(new LoopbackGate());
+        assertEquals(
+                "200 default in eu-west-1",
+                answerTo(signed(AccessKey.random("shop"), 9_999, "lambda")));
+        assertEquals("200 default in us-east-1", served.ask("GET /api", "").summary());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "localhost:9000,, 204, 204",
+        "[::1]:9000,, 204, 204",
+        "169.254.100.2:9000,, 204, 204",
+        "127.0.0.1:9000, http://127.0.0.1:9000, 204, 204",
+        "localhost:9000, http://localhost:3000, 403, 204",
+        "localhost:9000, https://shop.example, 403, 403",
+        "localhost:9000, null, 403, 403",
+        "shop.example:9000,, 403, 403",
+        "localhost.example,, 403, 403",
+        "127.0.0.1.example,, 403, 403"
+    })
+    void shouldRefuseForeignHostsAndOriginsWithoutKeys(
+            final String host, final String origin, final int closed, final int open)
+            throws IOException {
+        serve(new LoopbackGate());
+        final String headers = "Host: " + host + (origin == null ? "" : "\r\nOrigin: " + origin);
+        assertEquals(closed, served.ask("POST /closed", "", headers).status());
+        assertEquals(open, served.ask("POST /open", "", headers).status());
+    }
+}

@@ -1,0 +1,257 @@
+package io.berth.front.http;
+
+import static io.berth.front.http.Peer.request;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.front.access.LoopbackGate;
+import java.io.IOException;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class HttpServerTest {
+    private static final int MIB = 1 << 20;
+    private static final String CHUNKED =
+            "POST /echo HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n";
+    private static final String BUSY = "429 TooManyRequestsException";
+
+    private final Routes routes = new Routes();
+    private final BlockingQueue<CompletableFuture<Response>> held = new LinkedBlockingQueue<>();
+    private final BlockingQueue<CompletableFuture<byte[]>> pulled = new LinkedBlockingQueue<>();
+    private final CountDownLatch abandoned = new CountDownLatch(1);
+    private Served served;
+
+    private void serve(final HttpLimits limits) throws IOException {
+        routes.addBlocking("POST", "/echo", request -> Response.of(200, null, request.body()));
+        routes.addBlocking(
+                "GET",
+                "/name/{name}/*",
+                request -> text(request.parameter("name") + request.rest()));
+        routes.add("POST", "/hold", request -> promise(held));
+        routes.addBlocking(
+                "GET",
+                "/stream",
+                request ->
+                        Response.streamed(
+                                200,
+                                null,
+                                new Chunks() {
+                                    @Override
+                                    public CompletableFuture<byte[]> next() {
+                                        return promise(pulled);
+                                    }
+
+                                    @Override
+                                    public void abandon() {
+                                        abandoned.countDown();
+                                    }
+                                }));
+        served = new Served(routes, new LoopbackGate(), limits);
+    }
+
+    private static <T> CompletableFuture<T> promise(final Queue<CompletableFuture<T>> queue) {
+        final CompletableFuture<T> future = new CompletableFuture<>();
+        queue.add(future);
+        return future;
+    }
+
+    private static Response text(final String text) {
+        return Response.of(200, null, text.getBytes(UTF_8));
+    }
+
+    @AfterEach
+    void end() {
+        served.close();
+    }
+
+    @Test
+    void shouldAnswerPipelinedRequestsInTheirOrder() throws Exception {
+        serve(Served.ROOMY);
+        final Peer peer =
+                served.connect()
+                        .send(
+                                request("POST /hold", "")
+                                        + request("HEAD /name/x", "")
+                                        + request("GET /name/a%3Ab+c/d/e", "")
+                                        + CHUNKED
+                                        + "1\r\na\r\n2\r\nbc\r\n0\r\n\r\n");
+        held.take().complete(text("first"));
+
+        assertEquals("200 first", peer.answer().summary());
+        assertEquals("2", peer.head().headers().get("Content-Length"));
+        assertEquals("200 a:b+c/d/e", peer.answer().summary());
+        assertEquals("200 abc", peer.answer().summary());
+        assertEquals("200 on", peer.send(request("POST /echo/", "on")).answer().summary());
+    }
+
+    @Test
+    void shouldTakeTheLargestBodyAndRefuseOneByteMore() throws IOException {
+        serve(Served.ROOMY);
+        final String largest = "0123456789abcdef".repeat(MIB / 16);
+        final String tooLarge = "413 RequestTooLargeException";
+        final String expecting =
+                "POST /echo HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: %s\r\n\r\n";
+
+        assertEquals(largest, served.ask("POST /echo", largest).body());
+        assertEquals(tooLarge, served.ask("POST /echo", largest + "x").summary());
+        assertEquals(
+                tooLarge,
+                served.connect()
+                        .send(CHUNKED + "100001\r\n" + largest + "x\r\n0\r\n\r\n")
+                        .answer()
+                        .summary());
+        assertEquals(
+                tooLarge, served.connect().send(expecting.formatted(1L << 40)).answer().summary());
+        final Peer peer = served.connect().send(expecting.formatted(1));
+        assertEquals(100, peer.head().status());
+        assertEquals("200 x", peer.send("x").answer().summary());
+    }
+
+    @Test
+    void shouldSayWhatIsWrongWithARequest() throws IOException {
+        serve(Served.ROOMY);
+        for (final String wrong :
+                List.of(
+                        "hello\r\n\r\n",
+                        CHUNKED + "zz\r\n",
+                        request("POST /echo", "", "Content-Length: 7"),
+                        request("POST /echo", "", "X: " + "x".repeat(17_000)))) {
+            assertEquals(
+                    "400 InvalidRequestContentException",
+                    served.connect().send(wrong).answer().summary());
+        }
+        assertEquals(
+                "400 InvalidParameterValueException", served.ask("GET /name/%z", "").summary());
+        assertEquals("404 UnknownOperationException", served.ask("PUT /echo", "").summary());
+        assertEquals(List.of(), served.log);
+    }
+
+    @Test
+    void shouldInviteNoRepeatWhereARouteFailsThatRunsAFunction() throws IOException {
+        final Routes.Handler failing =
+                request -> {
+                    throw new IllegalStateException("a defect");
+                };
+        routes.add("GET", "/reads", failing);
+        routes.add("GET", "/runs", failing).runsFunction();
+        serve(Served.ROOMY);
+
+        assertEquals("500 ServiceException", served.ask("GET /reads", "").summary());
+        final Peer.Answer answer = served.ask("GET /runs", "");
+        assertEquals("409 OutcomeUnknownException", answer.summary());
+        assertTrue(served.log.get(1).contains(answer.headers().get("x-amzn-RequestId")));
+    }
+
+    @Test
+    void shouldRefuseLargeBodiesAloneWhileTheirMemoryIsTaken() throws Exception {
+        serve(new HttpLimits(100, 2 * MIB, Served.ROOMY.idleNs()));
+        final String large = "x".repeat(MIB);
+        final Peer holder = served.connect().send(request("POST /hold", large));
+        final CompletableFuture<Response> answer = held.take();
+
+        assertEquals(BUSY, served.ask("POST /echo", large).summary());
+        assertEquals("200 small", served.ask("POST /echo", "small").summary());
+        answer.complete(text(large.repeat(3)));
+        assertEquals("409 ResultLostException", holder.answer().summary());
+        assertEquals(200, served.ask("POST /echo", large).status());
+    }
+
+    @Test
+    void shouldCutOffPeersThatStandStillButNoCallThatLasts() throws Exception {
+        serve(new HttpLimits(100, 64 * MIB, TimeUnit.SECONDS.toNanos(1)));
+        final Peer patient = served.connect().send(request("POST /hold", ""));
+        final CompletableFuture<Response> lasting = held.take();
+        served.connect().send(request("POST /hold", ""));
+        held.take().complete(Response.of(200, null, new byte[24 * MIB]));
+        final Peer silent = served.connect();
+        final Peer halfWay = served.connect().send(CHUNKED + "fffff\r\n" + "x".repeat(20_000));
+
+        assertEquals("", silent.rest());
+        assertEquals("", halfWay.rest());
+        awaitConnections(1);
+        // It fits only if the others have given back every byte.
+        lasting.complete(Response.of(200, null, new byte[64 * MIB]));
+        assertEquals(200, patient.head().status());
+    }
+
+    private void awaitConnections(final int count) {
+        while (served.server.traffic.connections.get() != count) {
+            assertFalse(Thread.interrupted(), "the test's time is over");
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    @Test
+    void shouldCountACallThatGoesOnWithoutItsConnection() throws Exception {
+        serve(new HttpLimits(1, MIB, Served.ROOMY.idleNs()));
+        final Peer first = served.connect();
+        awaitConnections(1);
+        assertEquals(BUSY, served.ask("POST /echo", "").summary());
+
+        first.send(request("POST /hold", "")).close();
+        final CompletableFuture<Response> call = held.take();
+        awaitConnections(0);
+        assertEquals(BUSY, served.ask("POST /echo", "").summary());
+        awaitConnections(0);
+        assertFalse(served.server.drain(0));
+        assertTrue(call.complete(text("")), "it was cancelled");
+        assertTrue(served.server.drain(Served.ROOMY.idleNs()));
+    }
+
+    @Test
+    void shouldAnswerWhatItHasWhenItDrains() throws Exception {
+        serve(Served.ROOMY);
+        final Peer idle = served.connect();
+        final Peer busy = served.connect().send(request("POST /hold", ""));
+        final CompletableFuture<Response> call = held.take();
+        awaitConnections(2);
+
+        assertFalse(served.server.drain(0));
+        assertEquals("", idle.rest());
+        call.complete(text("done"));
+        final Peer.Answer answer = busy.answer();
+        assertEquals("200 done", answer.summary());
+        assertEquals("close", answer.headers().get("Connection"));
+        assertEquals("", busy.rest());
+    }
+
+    @Test
+    void shouldStreamAsItComesAndNeverEndAShortBody() throws Exception {
+        serve(Served.ROOMY);
+        final Peer peer = served.connect().send(request("GET /stream", ""));
+        peer.head();
+        pulled.take().complete("one".getBytes(UTF_8));
+        assertEquals(List.of("3", "one"), List.of(peer.line(), peer.line()));
+        pulled.take().complete(null);
+        assertEquals(List.of("0", ""), List.of(peer.line(), peer.line()));
+
+        peer.send(request("GET /stream", "")).head();
+        pulled.take().completeExceptionally(new IOException("lost"));
+        assertEquals("", peer.rest());
+    }
+
+    @Test
+    void shouldAskForNoMoreThanItsPeerReads() throws Exception {
+        serve(Served.ROOMY);
+        final Peer peer = served.connect().send(request("GET /stream", ""));
+        peer.head();
+        pulled.take().complete(new byte[64 * MIB]);
+        peer.line();
+        peer.close();
+
+        abandoned.await();
+        assertEquals(0, pulled.size());
+    }
+}

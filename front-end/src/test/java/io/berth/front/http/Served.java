@@ -1,0 +1,46 @@
+package io.berth.front.http;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+
+/** A server on a free port of loopback, and its peers. */
+public final class Served implements AutoCloseable {
+    public static final HttpLimits ROOMY =
+            new HttpLimits(100, 64 << 20, TimeUnit.MINUTES.toNanos(5));
+
+    final List<String> log = new CopyOnWriteArrayList<>();
+    final HttpServer server;
+    private final List<Peer> peers = new ArrayList<>();
+    private final int port;
+
+    public Served(final Routes routes, final Gate gate, final HttpLimits limits)
+            throws IOException {
+        server = new HttpServer(routes, gate, limits, log::add);
+        port = server.listen(new InetSocketAddress("127.0.0.1", 0));
+    }
+
+    public Peer connect() throws IOException {
+        final Peer peer = new Peer(port);
+        peers.add(peer);
+        return peer;
+    }
+
+    /** One request on a connection of its own. */
+    public Peer.Answer ask(final String line, final String body, final String... headers)
+            throws IOException {
+        try (Peer peer = connect()) {
+            return peer.send(Peer.request(line, body, headers)).answer();
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(peers);
+        server.close();
+    }
+}

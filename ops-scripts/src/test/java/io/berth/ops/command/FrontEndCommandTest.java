@@ -1,0 +1,84 @@
+package io.berth.ops.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.front.FrontEndSettings;
+import io.berth.front.access.AccessKey;
+import io.berth.ops.BerthCommand;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FrontEndCommandTest {
+    @TempDir private Path directory;
+
+    private Path file() {
+        return directory.resolve("front-end.properties");
+    }
+
+    private String frontEnd(final int exitCode, final String words) {
+        return berth(exitCode, "front-end " + words + " --config " + file());
+    }
+
+    private static String berth(final int exitCode, final String line) {
+        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+        final PrintStream out = new PrintStream(said, true, UTF_8);
+        assertEquals(exitCode, BerthCommand.execute(out, out, line.split(" ")), said::toString);
+        return said.toString(UTF_8);
+    }
+
+    @Test
+    void shouldSetUpAHostThatLetsNobodyInUntilItHasAKey() {
+        final String init =
+                "init --nodes 127.0.0.1 --http 9123 --data " + directory.resolve("data");
+        assertTrue(frontEnd(0, init).contains("--role owner"));
+        assertTrue(frontEnd(2, "link shop").contains("tenant shop has no access key"));
+
+        final String environment = frontEnd(0, "add-key shop");
+        frontEnd(0, init);
+        final AccessKey key = FrontEndSettings.load(file(), line -> {}).accessKeys().all().get(0);
+        assertEquals("shop", key.tenant());
+        assertTrue(environment.contains("AWS_SECRET_ACCESS_KEY=" + key.secret()), environment);
+        assertTrue(
+                frontEnd(0, "link shop").startsWith("http://127.0.0.1:9123/#ticket=" + key.id()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "berth.http.address=0.0.0.0:9000, an address on loopback",
+        "berth.http.address=:9000, an address on loopback",
+        "berth.front.acces.keys=keys, did you mean berth.front.access.keys",
+        "berth.front.access.keys=nowhere, no such file",
+        "berth.front.key=nowhere, berth.front.key",
+        "berth.front.at.limit=queue, refuse or wait"
+    })
+    void shouldSayWhatIsWrongWithItsSettings(final String line, final String complaint)
+            throws IOException {
+        Files.writeString(file(), "berth.cluster.ingress=127.0.0.1:20110\n" + line);
+        final String said = frontEnd(2, "link");
+        assertTrue(said.contains(complaint), said);
+    }
+
+    @Test
+    void shouldRefuseAPortThatIsTakenAndLeaveNoClusterBehind() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            final String said =
+                    berth(
+                            2,
+                            "cluster start --http " + taken.getLocalPort() + " --dir " + directory);
+            assertTrue(said.contains("is in use"), said);
+            assertEquals(List.of(), List.of(directory.toFile().list()));
+        }
+    }
+}
