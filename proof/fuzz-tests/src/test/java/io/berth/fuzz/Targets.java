@@ -22,6 +22,7 @@ enum Targets {
             Seeds::configurations),
     KEY_FILE(KeyFileTarget.class, KeyFileTarget::fuzzerTestOneInput, Seeds::keyFiles),
     ACCESS(AccessTarget.class, AccessTarget::fuzzerTestOneInput, AccessTarget::seeds),
+    HTTP(HttpTarget.class, HttpTarget::fuzzerTestOneInput, HttpTarget::seeds),
     COMMAND_LINE(
             CommandLineTarget.class, CommandLineTarget::fuzzerTestOneInput, Seeds::commandLines);
 

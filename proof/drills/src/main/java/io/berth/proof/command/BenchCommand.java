@@ -60,6 +60,7 @@ import picocli.CommandLine.Option;
     BenchHeartCommand.class,
     BenchSnapshotCommand.class,
     BenchAllocCommand.class,
+    BenchFrontEndCommand.class,
     HelpCommand.class
 })
 public final class BenchCommand extends ReportingCommand implements ProofCommand {

@@ -1,0 +1,39 @@
+package io.berth.proof.front;
+
+import io.berth.front.access.AccessKey;
+import io.berth.front.http.Caller;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Runs a program that could talk to AWS, so that it knows one endpoint and no real account. */
+public final class AwsProgram {
+    private AwsProgram() {}
+
+    /**
+     * @param home its working directory, too.
+     */
+    public static ProcessBuilder of(
+            final List<String> command, final Path home, final String url, final AccessKey key) {
+        final ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
+        builder.environment().keySet().retainAll(List.of("PATH"));
+        builder.environment()
+                .putAll(
+                        Map.of(
+                                "HOME",
+                                home.toString(),
+                                "AWS_ENDPOINT_URL",
+                                url,
+                                "AWS_ACCESS_KEY_ID",
+                                key.id(),
+                                "AWS_SECRET_ACCESS_KEY",
+                                key.secret(),
+                                "AWS_REGION",
+                                Caller.DEFAULT_REGION,
+                                "AWS_DEFAULT_REGION",
+                                Caller.DEFAULT_REGION,
+                                "AWS_EC2_METADATA_DISABLED",
+                                "true"));
+        return builder;
+    }
+}

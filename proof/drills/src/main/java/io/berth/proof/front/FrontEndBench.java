@@ -1,0 +1,270 @@
+package io.berth.proof.front;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.bench.Target;
+import io.berth.bench.latency.PairedRatio;
+import io.berth.client.BerthClient;
+import io.berth.client.FunctionSettings;
+import io.berth.code.Archive;
+import io.berth.code.CodeClient;
+import io.berth.code.Deployment;
+import io.berth.code.FunctionRuntime;
+import io.berth.code.Manifest;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.UserError;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.proof.harness.Harness;
+import io.berth.proof.watch.ProcFiles;
+import io.berth.transport.FreePorts;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.agrona.CloseHelper;
+
+/** A front end and what it is compared with take turns, round by round. */
+public final class FrontEndBench extends Harness {
+    private static final String TENANT = "default";
+    private static final String SYNTHETIC = "Berth, synthetic function";
+    private static final String NODE = "Berth, Node function";
+    private static final String BARE = "bare Netty";
+    private static final String OFFLINE = "serverless-offline";
+    private static final int CALLS_A_TURN = 1_000;
+    private static final int OPEN_CONNECTIONS = 2_000;
+    private static final long MIB = 1 << 20;
+
+    private final int rounds;
+    private final int warmUpS;
+    private final Path serverless;
+    private final Map<String, URI> subjects = new LinkedHashMap<>();
+    private final List<Target> targets = new ArrayList<>();
+
+    /**
+     * @param serverless where npm has installed it; null: it is left out, and so is the Node
+     *     function.
+     */
+    public FrontEndBench(
+            final int rounds,
+            final int warmUpS,
+            final Path serverless,
+            final Consumer<String> steps) {
+        super(steps);
+        if (serverless != null && !Files.exists(serverless.resolve(ServerlessOffline.PROGRAM))) {
+            throw new UserError(
+                    "--serverless: run 'npm install serverless@3 serverless-offline@13' in "
+                            + serverless
+                            + " first");
+        }
+        this.rounds = rounds;
+        this.warmUpS = warmUpS;
+        this.serverless = serverless;
+    }
+
+    /** What was measured. */
+    public List<Target> run() throws IOException {
+        final Path scratch = Files.createTempDirectory("berth-bench-");
+        own(() -> remove(scratch));
+        final LocalClusterContext context = newCluster().records(false).workers(1).frontEnds(1);
+        start(context);
+        createFunction(provisioned(TENANT, "synthetic", Wrk.CONNECTIONS));
+        subjects.put(SYNTHETIC, invocations(cluster().frontEnds().url(0), "synthetic"));
+        final int port = new FreePorts().next();
+        cluster()
+                .start(
+                        cluster()
+                                .addClient(
+                                        "bare",
+                                        BareServer.class.getName(),
+                                        context.frontEndJvmOptions(),
+                                        false,
+                                        Map.of(BareServer.PORT, Integer.toString(port))));
+        subjects.put(BARE, invocations("http://127.0.0.1:" + port, "none"));
+        final Wrk wrk = new Wrk(scratch);
+        warmUp(wrk, SYNTHETIC);
+        warmUp(wrk, BARE);
+        measureLatency();
+        measureMemory();
+        if (serverless != null) {
+            startNodeFunctions(scratch);
+            warmUp(wrk, NODE);
+            warmUp(wrk, OFFLINE);
+        }
+        measureRates(wrk);
+        return targets;
+    }
+
+    /** Follows no link: one leads to the user's packages. */
+    private static void remove(final Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private static URI invocations(final String base, final String function) {
+        return URI.create(base + "/2015-03-31/functions/" + function + "/invocations");
+    }
+
+    private void startNodeFunctions(final Path scratch) throws IOException {
+        final Path code =
+                Files.writeString(
+                        scratch.resolve("index.js"),
+                        "exports.handler = async (event) => ({ event });\n");
+        final Path zip = scratch.resolve("code.zip");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
+            out.putNextEntry(new ZipEntry("index.js"));
+            Files.copy(code, out);
+        }
+        final Archive archive = Archive.of(zip);
+        createFunction(
+                Deployment.store(
+                        new CodeClient(cluster().ingress(), () -> null),
+                        FunctionSettings.defaults(TENANT, "echo"),
+                        new Manifest(
+                                TENANT,
+                                FunctionRuntime.NODE,
+                                archive.digest(),
+                                archive.bytes(),
+                                "index.handler",
+                                Map.of(),
+                                Map.of()),
+                        archive));
+        subjects.put(NODE, invocations(cluster().frontEnds().url(0), "echo"));
+        final int port = new FreePorts().next();
+        final ServerlessOffline offline = own(new ServerlessOffline(serverless, scratch, port));
+        subjects.put(OFFLINE, invocations("http://127.0.0.1:" + port, "echo"));
+        await(
+                OFFLINE,
+                () -> {
+                    offline.failIfEnded();
+                    return answers(OFFLINE);
+                });
+    }
+
+    private boolean answers(final String subject) {
+        try (HttpCaller caller = new HttpCaller(subjects.get(subject))) {
+            caller.call();
+            return true;
+        } catch (final CheckFailed ex) {
+            if (ex.getCause() instanceof ConnectException) {
+                return false;
+            }
+            throw ex;
+        }
+    }
+
+    private void warmUp(final Wrk wrk, final String subject) throws IOException {
+        step("warming up " + subject);
+        await(subject, () -> answers(subject));
+        // Node's sandboxes and threads start one by one.
+        wrk.callsPerSecond(
+                subjects.get(subject),
+                List.of(NODE, OFFLINE).contains(subject) ? 4 * warmUpS : warmUpS);
+    }
+
+    private void measureLatency() {
+        step("one call at a time");
+        final byte[] payload = HttpCaller.PAYLOAD.getBytes(UTF_8);
+        final double[] direct = new double[rounds];
+        final double[] more = new double[rounds];
+        try (BerthClient client = BerthClient.connect(cluster().ingress());
+                HttpCaller http = new HttpCaller(subjects.get(SYNTHETIC))) {
+            for (int round = -rounds; round < rounds; round++) {
+                final int kept = Math.max(0, round);
+                direct[kept] =
+                        medianUs(
+                                () ->
+                                        client.invoke(TENANT + "/synthetic", payload)
+                                                .join()
+                                                .orThrow());
+                more[kept] = medianUs(http::call) - direct[kept];
+            }
+        }
+        figure(
+                "us of a call by the Aeron client, p50",
+                PairedRatio.of(Arrays.stream(direct)).text());
+        targets.add(PairedRatio.of(Arrays.stream(more)).atMost(400, "us more over HTTP, p50"));
+    }
+
+    private static double medianUs(final Runnable call) {
+        final long[] tookNs = new long[CALLS_A_TURN];
+        for (int i = 0; i < tookNs.length; i++) {
+            final long startNs = System.nanoTime();
+            call.run();
+            tookNs[i] = System.nanoTime() - startNs;
+        }
+        Arrays.sort(tookNs);
+        return tookNs[tookNs.length / 2] / 1e3;
+    }
+
+    private void measureMemory() {
+        step("open connections");
+        final ProcFiles process =
+                new ProcFiles(
+                        cluster().frontEnds().processes().get(0).identity().orElseThrow().pid());
+        final ProcFiles.Status before = process.status();
+        final List<HttpCaller> callers =
+                Stream.generate(() -> new HttpCaller(subjects.get(SYNTHETIC)))
+                        .limit(OPEN_CONNECTIONS)
+                        .toList();
+        try {
+            callers.forEach(HttpCaller::call);
+            final ProcFiles.Status open = process.status();
+            figure(
+                    "MiB of the front end with 2,000 connections",
+                    "%s (%s without), %s threads"
+                            .formatted(open.rss() / MIB, before.rss() / MIB, open.threads()));
+        } finally {
+            CloseHelper.closeAll(callers);
+        }
+    }
+
+    private void measureRates(final Wrk wrk) throws IOException {
+        final Map<String, double[]> rates = new LinkedHashMap<>();
+        for (int round = 0; round < rounds; round++) {
+            step("64 connections, round %d of %d", round + 1, rounds);
+            for (final String subject : subjects.keySet()) {
+                rates.computeIfAbsent(subject, first -> new double[rounds])[round] =
+                        wrk.callsPerSecond(subjects.get(subject), 1);
+                // What it has left to do must not fall into the next one's turn.
+                await(subject, () -> answers(subject));
+            }
+        }
+        rates.forEach(
+                (subject, all) ->
+                        figure("calls/s: " + subject, PairedRatio.of(Arrays.stream(all)).text()));
+        figure(SYNTHETIC + " to " + BARE, ratio(rates.get(SYNTHETIC), rates.get(BARE)).text());
+        if (serverless != null) {
+            for (final String own : List.of(SYNTHETIC, NODE)) {
+                targets.add(
+                        ratio(rates.get(own), rates.get(OFFLINE))
+                                .atLeast(10, own + " to " + OFFLINE));
+            }
+        }
+    }
+
+    private static PairedRatio ratio(final double[] of, final double[] to) {
+        if (Arrays.stream(to).anyMatch(rate -> rate == 0)) {
+            throw new CheckFailed(
+                    "a server has answered nothing in its turn: give a longer --warm-up");
+        }
+        return PairedRatio.of(of, to);
+    }
+
+    private void figure(final String name, final String measured) {
+        targets.add(new Target(name, "-", measured, true));
+    }
+}

@@ -1,0 +1,85 @@
+package io.berth.proof.front;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.berth.ops.CheckFailed;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.util.Locale;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.agrona.CloseHelper;
+
+/** Invokes over one connection. An HTTP library would cost more than what is measured. */
+final class HttpCaller implements AutoCloseable {
+    /** JSON, and for a synthetic function no time. */
+    static final String PAYLOAD = "0";
+
+    private static final Pattern LENGTH = Pattern.compile("content-length: (\\d+)");
+
+    private final Socket socket = new Socket(Proxy.NO_PROXY);
+    private final URI url;
+    private final byte[] buffer = new byte[4_096];
+
+    HttpCaller(final URI url) {
+        this.url = url;
+    }
+
+    /**
+     * Connects at the first call, and names the call as SDKs do. Throws unless the function has
+     * returned.
+     */
+    void call() {
+        final Random random = ThreadLocalRandom.current();
+        final String request =
+                "POST "
+                        + url.getPath()
+                        + " HTTP/1.1\r\nHost: localhost\r\namz-sdk-invocation-id: "
+                        + new UUID(random.nextLong(), random.nextLong())
+                        + "\r\namz-sdk-request: attempt=1; max=3\r\nContent-Length: 1\r\n\r\n"
+                        + PAYLOAD;
+        try {
+            if (!socket.isConnected()) {
+                socket.connect(new InetSocketAddress(url.getHost(), url.getPort()));
+                socket.setSoTimeout(30_000);
+            }
+            socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+            final String answer = read();
+            if (!answer.startsWith("http/1.1 200") || answer.contains("x-amz-function-error")) {
+                throw new IOException(answer.replace("\r\n", " "));
+            }
+        } catch (final IOException ex) {
+            throw new CheckFailed(url + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    private String read() throws IOException {
+        String answer = "";
+        while (true) {
+            final int count = socket.getInputStream().read(buffer);
+            if (count < 0) {
+                throw new EOFException("the connection was closed");
+            }
+            answer += new String(buffer, 0, count, ISO_8859_1).toLowerCase(Locale.ROOT);
+            final int body = answer.indexOf("\r\n\r\n") + 4;
+            final Matcher length = LENGTH.matcher(answer);
+            if (body > 4
+                    && length.find()
+                    && answer.length() >= body + Integer.parseInt(length.group(1))) {
+                return answer;
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(socket);
+    }
+}
