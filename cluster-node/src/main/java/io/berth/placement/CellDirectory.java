@@ -40,6 +40,6 @@ public final class CellDirectory {
 
     /** A page of the stored files that the state names; the first is at 0. */
     public CodeRoots codeRoots(final int from) {
-        return CodeRoots.page(state, from);
+        return CodeRoots.page(state, from, CodeRoots.ROWS);
     }
 }

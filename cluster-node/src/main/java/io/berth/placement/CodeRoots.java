@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record CodeRoots(List<Root> roots, int next) {
     /** So few that no call waits noticeably for them. */
-    private static final int ROWS = 1_024;
+    static final int ROWS = 1_024;
 
     /**
      * One file.
@@ -25,11 +25,11 @@ public record CodeRoots(List<Root> roots, int next) {
      */
     public record Root(String tenant, String digest) {}
 
-    static CodeRoots page(final PlacementState state, final int from) {
+    static CodeRoots page(final PlacementState state, final int from, final int mostRows) {
         final FunctionTable functions = state.functions;
         final DeploymentTable deployments = state.deployments;
         final int rows = Math.max(functions.highWater(), deployments.highWater());
-        final int end = Math.min(from + ROWS, rows);
+        final int end = Math.min(from + mostRows, rows);
         final List<Root> roots = new ArrayList<>();
         for (int row = from; row < end; row++) {
             if (functions.isLive(row) && isStored(functions.get(row, FunctionTable.KIND))) {

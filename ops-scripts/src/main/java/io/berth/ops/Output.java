@@ -1,5 +1,6 @@
 package io.berth.ops;
 
+import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ProgressLine;
 import java.io.PrintStream;
 
@@ -21,6 +22,11 @@ public final class Output {
     /** Warnings and errors. */
     public PrintStream err() {
         return err;
+    }
+
+    /** Prints what a function has said to {@link #err()}, without what would steer a terminal. */
+    public void tell(final String text) {
+        text.lines().forEach(line -> err.println(PlainText.printable(line.replace("\t", "    "))));
     }
 
     /** A line of progress, rewritten in place only where {@link #out()} is the terminal. */

@@ -5,7 +5,6 @@ import io.berth.client.protocol.EndReason;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.InvokeTool;
-import io.berth.ops.output.PlainText;
 import io.berth.wire.PayloadLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -103,14 +102,14 @@ public final class InvokeCommand extends ReportingCommand {
                 tool.invoke(function.tenant(), function.name(), bytes, deadline, !noWait, priority);
         if (stream) {
             Checks.check(!out.checkError(), "cannot write the result to standard output");
-            tell(new String(answer.result(), StandardCharsets.UTF_8));
+            output.tell(new String(answer.result(), StandardCharsets.UTF_8));
         } else if (answer.result().length > 0) {
             out.writeBytes(answer.result());
             out.println();
         }
-        tell(answer.logTail());
+        output.tell(answer.logTail());
         if (logs && answer.logTail().isEmpty() && answer.end() == ClientEnd.RAN) {
-            tell("no log came with the result");
+            output.tell("no log came with the result");
         }
         output.err().println(answer.toText());
         if (answer.callId() != null && answer.reason() != EndReason.NOT_ALLOWED) {
@@ -121,19 +120,11 @@ public final class InvokeCommand extends ReportingCommand {
             throw new CheckFailed(AdminSession.noFunction(function.tenant(), function.name()));
         }
         if (answer.reason() == EndReason.PAYLOAD_TOO_LARGE) {
-            tell("the cell's limit: berth policy show, berth policy set --max-payload");
+            output.tell("the cell's limit: berth policy show, berth policy set --max-payload");
         }
         if (!answer.returned()) {
             throw new CheckFailed("the function did not return: " + answer.message());
         }
-    }
-
-    private void tell(final String text) {
-        text.lines()
-                .forEach(
-                        line ->
-                                output.err()
-                                        .println(PlainText.printable(line.replace("\t", "    "))));
     }
 
     private byte[] payloadBytes() {

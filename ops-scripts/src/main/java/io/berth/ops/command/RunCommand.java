@@ -11,6 +11,7 @@ import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.output.Errors;
 import io.berth.wire.NameText;
+import io.berth.wire.PayloadLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +37,6 @@ import picocli.CommandLine.Parameters;
 public final class RunCommand extends ReportingCommand {
     /** Beyond the time limit of the run: for fetching and starting. */
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
-
-    private static final int MOST_PAYLOAD_BYTES = 6 << 20;
 
     @Parameters(
             index = "0",
@@ -143,7 +142,7 @@ public final class RunCommand extends ReportingCommand {
         final byte[] bytes =
                 payloadFile == null
                         ? (payload == null ? "{}" : payload).getBytes(StandardCharsets.UTF_8)
-                        : InputFile.read(payloadFile, MOST_PAYLOAD_BYTES, "a payload");
+                        : InputFile.read(payloadFile, PayloadLimits.WHOLE, "a payload");
         final FunctionSettings wanted;
         try (FunctionChange change =
                 new FunctionChange(
@@ -187,7 +186,9 @@ public final class RunCommand extends ReportingCommand {
     private void call(final byte[] bytes, final Duration deadline) {
         final InvokeTool.Answer answer =
                 new InvokeTool(connection.ingress(), connection.timeout())
+                        .withLogTail()
                         .invoke(tenant, name, bytes, deadline, true, 1);
+        output.tell(answer.logTail());
         if (answer.result().length > 0) {
             out.writeBytes(answer.result());
             out.println();

@@ -1,20 +1,20 @@
 package io.berth.system;
 
+import static io.berth.system.Said.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.code.CodeKey;
 import io.berth.ops.Await;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.ops.cluster.Signal;
 import io.berth.ops.cluster.Supervisor;
 import io.berth.transport.FreePorts;
 import io.berth.wire.Identity;
-import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -40,8 +40,6 @@ class CellByAddressTest {
     @TempDir private Path dir;
     private String ingress;
 
-    private record Said(int code, String out, String err) {}
-
     @Test
     void shouldBeOperatedRepairedAndRestoredOnNewHosts() throws IOException {
         try (LocalCluster hosts = hosts(3, "5s")) {
@@ -53,10 +51,13 @@ class CellByAddressTest {
             awaitStatus("digests are equal on all nodes");
             ingress = hosts.ingress();
             assertEquals(
-                    "cell: " + ingress + " (--ingress)", ask("functions create kept").err.strip());
+                    "cell: " + ingress + " (--ingress)",
+                    ask("functions create kept").err().strip());
             ask(
                     "keys add worker-0 --role worker",
                     Identity.loadOrMake(dir.resolve("worker")).publicKey());
+            deploy("former");
+            deploy("current");
             final Instant created = Instant.now();
             refuseAStranger();
             snapshotAndBackUp(hosts);
@@ -81,6 +82,7 @@ class CellByAddressTest {
             ask("functions create later");
             replaceAHost(hosts);
             ask("functions describe later");
+            awaitCode(hosts, 2);
         }
         try (LocalCluster host = hosts(1, "off")) {
             restore(host, dir.resolve("typed"));
@@ -90,7 +92,9 @@ class CellByAddressTest {
                     StandardOpenOption.APPEND);
             host.startWorkers();
             Fleet.await(
-                    LIMIT, "a call to run", () -> tryToAsk("invoke kept --payload 1000").code == 0);
+                    LIMIT,
+                    "a call to run",
+                    () -> tryToAsk("invoke kept --payload 1000").code() == 0);
         }
     }
 
@@ -106,13 +110,29 @@ class CellByAddressTest {
                         .nodeProperty("berth.backup.interval", backupInterval));
     }
 
+    private void deploy(final String text) throws IOException {
+        ask(
+                "functions create coded --code",
+                Files.writeString(dir.resolve("bootstrap"), "#!/bin/echo " + text));
+    }
+
+    private static void awaitCode(final LocalCluster hosts, final int node) {
+        final File store = hosts.node(node).directory().resolve("data/code").toFile();
+        Fleet.await(
+                LIMIT,
+                "manifest and archive of the current and the former code on node " + node,
+                () ->
+                        store.exists()
+                                && store.list((in, name) -> CodeKey.isFileName(name)).length == 4);
+    }
+
     private void refuseAStranger() {
         Identity.loadOrMake(dir.resolve("other"));
         for (final String command : List.of("status", "snapshot", "rolling-restart")) {
             final Said said =
                     run("cluster " + command, "--ingress", ingress, "--key", dir.resolve("other"));
-            assertEquals(1, said.code);
-            assertTrue(said.err.contains("the cell refuses"), said.err);
+            assertEquals(1, said.code());
+            assertTrue(said.err().contains("the cell refuses"), said.err());
         }
     }
 
@@ -123,13 +143,13 @@ class CellByAddressTest {
                 "a purge",
                 () ->
                         tryToAsk("cluster snapshot --purge")
-                                .out
+                                .out()
                                 .contains("purged the log up to position"));
         assertThrows(IOException.class, () -> hosts.control(0).purge(Long.MAX_VALUE));
         assertEquals(
                 2,
                 run("cluster restore --from", dir.resolve("typed"), "--config", settings(hosts, 0))
-                        .code);
+                        .code());
     }
 
     private void restartAll(final LocalCluster hosts) throws IOException {
@@ -142,7 +162,7 @@ class CellByAddressTest {
                 "wrong settings to be named",
                 () ->
                         tryToAsk("cluster rolling-restart")
-                                .err
+                                .err()
                                 .contains("does not restart: berth.backup.keep=few"));
         replaceInSettings(hosts, "keep=few", "keep=2");
         replaceInSettings(hosts, "interval=5s", "interval=6s");
@@ -150,7 +170,7 @@ class CellByAddressTest {
             Fleet.await(LIMIT, "node 0 to be watched", () -> systemd.watches(hosts.node(0)));
             awaitStatus("leads");
 
-            final String out = ask("cluster rolling-restart").out;
+            final String out = ask("cluster rolling-restart").out();
 
             assertTrue(
                     out.contains("node-1 starts anew within its process")
@@ -172,7 +192,7 @@ class CellByAddressTest {
             final Said said =
                     run("cluster restore --from", backup, "--config", settings(hosts, node));
             assertTrue(
-                    said.out.contains("berth cluster raise-epoch --epoch 2 --ingress " + ingress),
+                    said.out().contains("berth cluster raise-epoch --epoch 2 --ingress " + ingress),
                     said::toString);
         }
         hosts.startNodes();
@@ -180,6 +200,7 @@ class CellByAddressTest {
         ask("cluster raise-epoch --epoch 2 --settle 0ms");
         awaitStatus("cell epoch   2");
         ask("functions describe kept");
+        awaitCode(hosts, 0);
         awaitStatus("keys: required");
         refuseAStranger();
     }
@@ -189,13 +210,14 @@ class CellByAddressTest {
         hosts.node(2).signal(Signal.KILL);
         assertTrue(hosts.node(2).awaitExit(LIMIT));
         IoUtil.delete(hosts.node(2).directory().resolve("data").toFile(), false);
-        assertEquals(2, tryToAsk("cluster rolling-restart").code);
+        assertEquals(2, tryToAsk("cluster rolling-restart").code());
         hosts.node(1).stop(LIMIT);
         Fleet.await(LIMIT, "the leader to go", () -> hosts.leader().isEmpty());
         final Said alone = tryToAsk("cluster status");
-        assertEquals(1, alone.code);
+        assertEquals(1, alone.code());
         assertTrue(
-                alone.out.contains("no leader") && alone.out.contains("node 2 does not answer at"),
+                alone.out().contains("no leader")
+                        && alone.out().contains("node 2 does not answer at"),
                 alone::toString);
 
         final FreePorts ports = new FreePorts();
@@ -232,15 +254,15 @@ class CellByAddressTest {
                         Duration.ofMillis(500),
                         () -> {
                             last[0] = tryToAsk("cluster status");
-                            return last[0].code == 0 && last[0].out.contains(words);
+                            return last[0].code() == 0 && last[0].out().contains(words);
                         }),
                 () -> words + " in " + last[0]);
-        assertEquals("", last[0].err);
+        assertEquals("", last[0].err());
     }
 
     private Said ask(final String words, final Object... more) {
         final Said said = tryToAsk(words, more);
-        assertEquals(0, said.code, said::toString);
+        assertEquals(0, said.code(), said::toString);
         return said;
     }
 
@@ -257,16 +279,5 @@ class CellByAddressTest {
                                         "--connect-timeout",
                                         "60s"))
                         .toArray());
-    }
-
-    private static Said run(final String words, final Object... more) {
-        final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        final ByteArrayOutputStream err = new ByteArrayOutputStream();
-        final String[] all =
-                Stream.concat(Stream.of(words.split(" ")), Stream.of(more).map(Object::toString))
-                        .toArray(String[]::new);
-        final int code =
-                BerthCommand.execute(new PrintStream(out, true), new PrintStream(err, true), all);
-        return new Said(code, out.toString(), err.toString());
     }
 }
