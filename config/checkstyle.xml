@@ -17,6 +17,11 @@
     <property name="checks" value="MissingJavadocType"/>
     <property name="files" value="[\\/]src[\\/]test[\\/]"/>
   </module>
+  <module name="SuppressionSingleFilter">
+    <!-- The trace of a function's error belongs into the function's log. -->
+    <property name="id" value="stackTrace"/>
+    <property name="files" value="[\\/]Handler(Sandbox|Bootstrap)\.java$"/>
+  </module>
   <module name="FileTabCharacter">
     <property name="eachLine" value="true"/>
   </module>
@@ -45,6 +50,7 @@
       <property name="message" value="only tools and launchers print: take a PrintStream or an error handler"/>
     </module>
     <module name="RegexpSinglelineJava">
+      <property name="id" value="stackTrace"/>
       <property name="format" value="\.printStackTrace\("/>
       <property name="ignoreComments" value="true"/>
       <property name="message" value="say what happened in one line, or hand it to the error handler"/>

@@ -15,6 +15,13 @@
     <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId></dependency>
     <!-- HTTP with many waiting connections on one thread, and with trailers. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>isolation</artifactId></dependency>
+    <!-- Runs Java functions that were written for Lambda, in their sandboxes; the worker only copies its jars. -->
+    <dependency>
+      <groupId>com.amazonaws</groupId><artifactId>aws-lambda-java-runtime-interface-client</artifactId><version>2.10.1</version>
+      <exclusions><exclusion><groupId>software.amazon.awssdk</groupId><artifactId>annotations</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -1,5 +1,6 @@
 package io.berth.worker;
 
+import io.berth.code.CodeClient;
 import io.berth.config.ProcessLog;
 import io.berth.metrics.MetricsServer;
 import io.berth.transport.SocketWaiter;
@@ -12,6 +13,7 @@ import io.berth.worker.history.HistoryDirectory;
 import io.berth.worker.history.HistoryException;
 import io.berth.worker.history.SourceKind;
 import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.process.ProcessSandboxes;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.sandbox.HandlerOutput;
 import io.berth.worker.sandbox.SandboxHost;
@@ -79,6 +81,11 @@ public final class BerthWorker {
                                 monitor,
                                 WorkerStartException::missingResource);
                 FunctionLogs logs = functionLogs(context, log);
+                ProcessSandboxes processes =
+                        new ProcessSandboxes(
+                                context.processes(),
+                                () -> new CodeClient(context.ingressEndpoints(), context::identity),
+                                log);
                 KeyWatch ignored = KeyWatch.start(context.keys(), log)) {
             final WorkerAgent agent =
                     new WorkerAgent(
@@ -89,7 +96,8 @@ public final class BerthWorker {
                             log,
                             history,
                             driver.waiter()::wake,
-                            logs);
+                            logs,
+                            processes);
             monitor.watch(agent.counters());
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");

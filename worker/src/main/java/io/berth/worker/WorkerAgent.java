@@ -11,6 +11,7 @@ import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.RegistrationState;
 import io.berth.worker.protocol.WorkerObserver;
 import io.berth.worker.protocol.WorkerProtocol;
+import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.SandboxHost;
 import io.berth.worker.sandbox.StartProblem;
 import io.berth.worker.transport.BalancerAdapter;
@@ -79,7 +80,7 @@ public final class WorkerAgent implements Agent {
             final Aeron aeron,
             final AtomicLong errors,
             final Consumer<String> log) {
-        this(context, driver, aeron, errors, log, History.NONE, () -> {}, null);
+        this(context, driver, aeron, errors, log, History.NONE, () -> {}, null, null);
     }
 
     /**
@@ -90,6 +91,7 @@ public final class WorkerAgent implements Agent {
      * @param history takes what this worker does; whoever gives it closes it.
      * @param waker wakes the thread that works, which may wait; called from any thread.
      * @param functionLogs take what functions print, null: it goes where the worker's output goes.
+     * @param processes starts functions in processes, null: none run here.
      */
     public WorkerAgent(
             final WorkerContext context,
@@ -99,12 +101,13 @@ public final class WorkerAgent implements Agent {
             final Consumer<String> log,
             final History history,
             final Runnable waker,
-            final FunctionLogs functionLogs) {
+            final FunctionLogs functionLogs,
+            final ActiveSandbox.Starter processes) {
         this.driver = driver;
         this.aeron = aeron;
         this.errors = errors;
         this.waker = waker;
-        sandboxes = new SandboxHost(clock, context.codeDir(), log, waker, functionLogs);
+        sandboxes = new SandboxHost(clock, context.codeDir(), log, waker, functionLogs, processes);
         final RepeatsLeftOut balancerLog = new RepeatsLeftOut(log);
         name = context.settings().name();
         transport = new WorkerTransport(clock, reason -> haltReason = reason, balancerLog::accept);

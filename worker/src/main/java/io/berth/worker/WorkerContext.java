@@ -9,9 +9,11 @@ import io.berth.transport.DriverDirectory;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import io.berth.wire.LabelText;
+import io.berth.worker.process.ProcessSettings;
 import io.berth.worker.protocol.WorkerSettings;
 import io.berth.worker.transport.PayloadServer;
 import java.net.InetSocketAddress;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ import java.util.function.Consumer;
  * @param httpAddress where metrics are served, null: nowhere.
  * @param historyDir where each start writes a file of what it sees, null: nowhere.
  * @param functionLogDir where what functions print goes.
+ * @param processes how functions run in processes.
  */
 public record WorkerContext(
         WorkerSettings settings,
@@ -52,7 +55,8 @@ public record WorkerContext(
         int maxCallers,
         InetSocketAddress httpAddress,
         Path historyDir,
-        Path functionLogDir) {
+        Path functionLogDir,
+        ProcessSettings processes) {
     private static final String PAIR = "berth.worker.key";
     private static final long US = 1_000L;
     private static final long SECOND = 1_000_000_000L;
@@ -93,7 +97,18 @@ public record WorkerContext(
         final String name = name(properties);
         final String ingress = ingress(properties);
         final WorkerEndpoint endpoint = WorkerEndpoint.read(properties, ingress);
-        final WorkerSettings settings = settings(properties, name, endpoint.told());
+        final Path logDir = path(properties, "berth.worker.function.log.dir", Path.of("functions"));
+        final ProcessSettings processes =
+                ProcessSettings.read(
+                        properties,
+                        logDir.resolveSibling(
+                                "sandboxes-" + URLEncoder.encode(name, StandardCharsets.UTF_8)));
+        final WorkerSettings settings =
+                settings(properties, name, endpoint.told())
+                        .with(
+                                s ->
+                                        s.labelsWithRuntimes =
+                                                processes.addLabels(s.labels, properties::warn));
         final WorkerContext context =
                 new WorkerContext(
                         settings,
@@ -115,7 +130,8 @@ public record WorkerContext(
                                 4_096),
                         HttpAddress.read(properties),
                         history(properties),
-                        path(properties, "berth.worker.function.log.dir", Path.of("functions")));
+                        logDir,
+                        processes);
         properties.refuseUnknown("berth.");
         context.requireDriverApart(properties);
         try {
@@ -136,6 +152,7 @@ public record WorkerContext(
         for (final String key :
                 List.of(
                         PAIR,
+                        ProcessSettings.DIRECTORY,
                         "berth.keys.file",
                         "berth.worker.code.dir",
                         "berth.worker.function.log.dir",

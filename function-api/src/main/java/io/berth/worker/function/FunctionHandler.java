@@ -2,7 +2,8 @@ package io.berth.worker.function;
 
 /**
  * A function. Each sandbox makes its own instance, through a public constructor without arguments,
- * in a class loader of its own, and calls it from one thread, one invocation at a time.
+ * in a class loader of its own, and calls it from one thread, one invocation at a time. With {@code
+ * --per-sandbox N} it calls that instance from N threads at once.
  */
 public interface FunctionHandler {
     /**
@@ -20,9 +21,9 @@ public interface FunctionHandler {
      * handler that goes on for 2 s more is stuck; its worker gives the sandbox up, and itself when
      * there are too many.
      *
-     * @param payload what the caller sent, at most 65,536 bytes; yours to keep.
+     * @param payload what the caller sent, at most 6 MB; yours to keep.
      * @param context about this invocation; valid until you return.
-     * @return the result, at most 65,536 bytes; null is an empty one.
+     * @return the result, at most 6 MB; null is an empty one.
      * @throws Exception what is thrown is a function error: the caller gets its class and message.
      */
     byte[] handle(byte[] payload, InvocationContext context) throws Exception;

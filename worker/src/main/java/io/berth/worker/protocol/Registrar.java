@@ -1,5 +1,6 @@
 package io.berth.worker.protocol;
 
+import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerHelloEncoder;
 import java.util.function.LongSupplier;
 
@@ -27,12 +28,19 @@ final class Registrar {
     private long nextSendNs;
     private long pauseNs;
     private boolean sent;
+    private boolean offersRuntimes;
 
     Registrar(
             final Registration registration, final EventSender events, final LongSupplier random) {
         this.registration = registration;
         this.events = events;
         this.random = random;
+        offersRuntimes = !registration.settings.labelsWithRuntimes().isEmpty();
+    }
+
+    /** Labels that nobody has set are not to keep a worker out. */
+    void rejected(final RejectReason reason) {
+        offersRuntimes &= reason != RejectReason.TOO_MANY_LABELS;
     }
 
     void begin(final long notBeforeNs) {
@@ -105,7 +113,7 @@ final class Registrar {
                 .zone((short) settings.zone())
                 .name(settings.name())
                 .endpoint(settings.endpoint())
-                .labels(settings.labels());
+                .labels(offersRuntimes ? settings.labelsWithRuntimes() : settings.labels());
         return registration.send(hello.encodedLength());
     }
 }

@@ -74,7 +74,9 @@ final class SandboxSupervisor {
         final boolean sane =
                 slots >= 1
                         && slots <= Sandbox.MAX_SLOTS
-                        && (kind == SandboxKind.HANDLER || kind == SandboxKind.SYNTHETIC);
+                        && (kind == SandboxKind.HANDLER
+                                || kind == SandboxKind.SYNTHETIC
+                                || kind == SandboxKind.PROCESS);
         if (!sane
                 || registration.draining
                 || table.size() >= registration.settings.maxSandboxes()) {

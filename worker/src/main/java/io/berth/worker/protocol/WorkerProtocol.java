@@ -259,6 +259,7 @@ public final class WorkerProtocol implements SandboxListener {
         final RejectReason reason = message.reason();
         final long retryAfterNs = message.retryAfterNs();
         registration.output.helloRejected(reason);
+        registrar.rejected(reason);
         final boolean forGood =
                 reason == RejectReason.MALFORMED
                         || reason == RejectReason.UNSUPPORTED_VERSION

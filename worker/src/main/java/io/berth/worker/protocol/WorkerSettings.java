@@ -25,6 +25,8 @@ import java.util.function.Consumer;
  * @param maxPayloadLength most bytes of a payload, and of a result.
  * @param maxPendingEvents events of refusals are dropped above this many unacknowledged ones.
  * @param labels that it carries, separated by commas; empty: none.
+ * @param labelsWithRuntimes that it carries instead, unless the cell has no room for them; empty:
+ *     the same.
  */
 public record WorkerSettings(
         String name,
@@ -44,7 +46,8 @@ public record WorkerSettings(
         long unansweredNs,
         int maxPayloadLength,
         int maxPendingEvents,
-        String labels) {
+        String labels,
+        String labelsWithRuntimes) {
     private static final long MS = 1_000_000L;
 
     /** Defaults of version 1. */
@@ -88,5 +91,6 @@ public record WorkerSettings(
         public int maxPayloadLength = PayloadLimits.WHOLE;
         public int maxPendingEvents = 65_536;
         public String labels = "";
+        public String labelsWithRuntimes = "";
     }
 }

@@ -1,8 +1,10 @@
 package io.berth.worker.sandbox;
 
 import io.berth.worker.protocol.SandboxListener;
+import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
@@ -11,24 +13,15 @@ import java.util.function.Predicate;
  * for something to do: a result would else lie here until it wakes by itself. As many wait as
  * sandboxes can say at a time.
  */
-final class NoticeQueue {
-    private enum Kind {
-        STARTED,
-        START_FAILED,
-        STOPPED,
-        RUN_ENDED,
-        LAST_RUN_ENDED
-    }
-
-    /** May be used again when it was handed over. */
-    static final class Notice {
-        private Kind kind;
-        private long sandboxId;
-        private int sandboxSlot;
-        private long token;
-        private boolean returned;
-        private byte[] result;
+public final class NoticeQueue {
+    /** May be added again once its delivery has begun. */
+    abstract static class Notice {
         private Notice older;
+
+        /**
+         * @param gone told of a sandbox that is no more, before the listener is.
+         */
+        abstract void deliver(long nowNs, SandboxListener listener, LongConsumer gone);
     }
 
     private static final int MAX_PROBLEMS = 16;
@@ -38,52 +31,80 @@ final class NoticeQueue {
 
     private final ConcurrentLinkedQueue<StartProblem> problems = new ConcurrentLinkedQueue<>();
     private final Runnable taker;
+    private final Consumer<String> log;
 
     /**
      * @param taker wakes the thread that drains.
+     * @param log hears of each failed start.
      */
-    NoticeQueue(final Runnable taker) {
+    NoticeQueue(final Runnable taker, final Consumer<String> log) {
         this.taker = taker;
+        this.log = log;
     }
 
     boolean hasAny() {
         return newest.get() != null;
     }
 
-    void started(final long sandboxId) {
-        add(new Notice(), Kind.STARTED, sandboxId, 0, 0, true, null);
+    public void started(final long sandboxId) {
+        add(
+                new Notice() {
+                    @Override
+                    void deliver(
+                            final long nowNs,
+                            final SandboxListener listener,
+                            final LongConsumer gone) {
+                        listener.onSandboxStarted(nowNs, sandboxId);
+                    }
+                });
     }
 
-    void startFailed(final long sandboxId, final StartProblem problem) {
+    /** Why a sandbox did not start, also of one that ends as stopped. */
+    public void problem(final SandboxSpec sandbox, final StartProblem problem) {
+        log.accept(sandbox + " did not start: " + problem.text());
         if (problems.size() < MAX_PROBLEMS) {
             problems.add(problem);
         }
-        add(new Notice(), Kind.START_FAILED, sandboxId, 0, 0, false, null);
     }
 
-    void stopped(final long sandboxId) {
-        add(new Notice(), Kind.STOPPED, sandboxId, 0, 0, true, null);
+    public void startFailed(final SandboxSpec sandbox, final StartProblem problem) {
+        problem(sandbox, problem);
+        add(
+                new Notice() {
+                    @Override
+                    void deliver(
+                            final long nowNs,
+                            final SandboxListener listener,
+                            final LongConsumer gone) {
+                        gone.accept(sandbox.id());
+                        listener.onSandboxStartFailed(nowNs, sandbox.id());
+                    }
+                });
     }
 
-    /**
-     * A run has ended.
-     *
-     * @param notice of the slot: its next run begins only after this was handed over.
-     */
-    void runEnded(
-            final Notice notice,
-            final long sandboxId,
-            final int sandboxSlot,
-            final long token,
-            final boolean returned,
-            final byte[] result) {
-        add(notice, Kind.RUN_ENDED, sandboxId, sandboxSlot, token, returned, result);
+    public void stopped(final long sandboxId) {
+        stopped(sandboxId, List.of());
     }
 
-    /** A run failed and its sandbox is gone: one notice, so that no run begins between the two. */
-    void lastRunEnded(
-            final long sandboxId, final int sandboxSlot, final long token, final byte[] error) {
-        add(new Notice(), Kind.LAST_RUN_ENDED, sandboxId, sandboxSlot, token, false, error);
+    /** Runs have ended with their sandbox: one notice, so that no run begins in between. */
+    public void stopped(final long sandboxId, final List<Run> lastRuns) {
+        add(
+                new Notice() {
+                    @Override
+                    void deliver(
+                            final long nowNs,
+                            final SandboxListener listener,
+                            final LongConsumer gone) {
+                        lastRuns.forEach(run -> run.deliver(nowNs, listener, gone));
+                        gone.accept(sandboxId);
+                        listener.onSandboxStopped(nowNs, sandboxId);
+                    }
+                });
+    }
+
+    /** After {@link Run#end}. */
+    public void runEnded(final Run run) {
+        add(run);
     }
 
     /**
@@ -95,20 +116,7 @@ final class NoticeQueue {
         }
     }
 
-    private void add(
-            final Notice notice,
-            final Kind kind,
-            final long sandboxId,
-            final int sandboxSlot,
-            final long token,
-            final boolean returned,
-            final byte[] result) {
-        notice.kind = kind;
-        notice.sandboxId = sandboxId;
-        notice.sandboxSlot = sandboxSlot;
-        notice.token = token;
-        notice.returned = returned;
-        notice.result = result;
+    void add(final Notice notice) {
         do {
             notice.older = newest.get();
         } while (!newest.compareAndSet(notice.older, notice));
@@ -142,33 +150,10 @@ final class NoticeQueue {
         while (next != null) {
             final Notice notice = next;
             next = notice.older;
+            notice.older = null;
             count++;
-            switch (notice.kind) {
-                case STARTED -> listener.onSandboxStarted(nowNs, notice.sandboxId);
-                case START_FAILED -> {
-                    gone.accept(notice.sandboxId);
-                    listener.onSandboxStartFailed(nowNs, notice.sandboxId);
-                }
-                case STOPPED -> {
-                    gone.accept(notice.sandboxId);
-                    listener.onSandboxStopped(nowNs, notice.sandboxId);
-                }
-                case RUN_ENDED -> runEnded(nowNs, listener, notice);
-                case LAST_RUN_ENDED -> {
-                    runEnded(nowNs, listener, notice);
-                    gone.accept(notice.sandboxId);
-                    listener.onSandboxStopped(nowNs, notice.sandboxId);
-                }
-            }
+            notice.deliver(nowNs, listener, gone);
         }
         return count;
-    }
-
-    private static void runEnded(
-            final long nowNs, final SandboxListener listener, final Notice notice) {
-        final byte[] result = notice.result;
-        notice.result = null; // an idle sandbox keeps no result
-        listener.onRunEnded(
-                nowNs, notice.sandboxId, notice.sandboxSlot, notice.token, notice.returned, result);
     }
 }

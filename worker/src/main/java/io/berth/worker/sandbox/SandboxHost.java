@@ -4,8 +4,6 @@ import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.transport.AdaptiveSpin;
-import io.berth.wire.BookingMark;
-import io.berth.wire.SplitMix;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxListener;
@@ -25,15 +23,22 @@ public final class SandboxHost implements SandboxRuntime {
     private static final long SPIN_NS = 50_000;
 
     private final SyntheticSandboxes synthetic;
-    private final Long2ObjectHashMap<HandlerSandbox> handlers = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Held> active = new Long2ObjectHashMap<>();
     private final NoticeQueue notices;
-    private final Path codeDirectory;
-    private final Consumer<String> log;
+    private final ActiveSandbox.Starter handlers;
+    private final ActiveSandbox.Starter processes;
     private final FunctionLogs logs;
-    private final LongConsumer gone = handlers::remove;
+    private final LongConsumer gone = active::remove;
     private final AdaptiveSpin spin = new AdaptiveSpin(SPIN_NS);
     private final BooleanSupplier hasNotice;
     private boolean hasHandedOver;
+
+    /** A sandbox with the newest run of each slot. */
+    private record Held(ActiveSandbox sandbox, Run[] runs) {
+        boolean has(final int slot, final long token) {
+            return runs[slot] != null && runs[slot].token == token;
+        }
+    }
 
     /**
      * @param clock the worker's monotonic clock.
@@ -42,7 +47,7 @@ public final class SandboxHost implements SandboxRuntime {
      */
     public SandboxHost(
             final NanoClock clock, final Path codeDirectory, final Consumer<String> log) {
-        this(clock, codeDirectory, log, () -> {}, null);
+        this(clock, codeDirectory, log, () -> {}, null, null);
     }
 
     /**
@@ -51,19 +56,23 @@ public final class SandboxHost implements SandboxRuntime {
      * @param log takes one line about a function that misbehaves; called from any thread.
      * @param poller wakes the thread that polls, which may wait: a sandbox has something to say.
      * @param logs take what functions print, null: it goes where the worker's own output goes.
+     * @param processes starts sandboxes of that kind, null: there are none here.
      */
     public SandboxHost(
             final NanoClock clock,
             final Path codeDirectory,
             final Consumer<String> log,
             final Runnable poller,
-            final FunctionLogs logs) {
+            final FunctionLogs logs,
+            final ActiveSandbox.Starter processes) {
         this.logs = logs;
-        this.notices = new NoticeQueue(poller);
+        this.notices = new NoticeQueue(poller, log);
         this.hasNotice = notices::hasAny;
         this.synthetic = new SyntheticSandboxes(clock);
-        this.codeDirectory = codeDirectory;
-        this.log = log;
+        this.handlers =
+                (spec, queue, output) ->
+                        new HandlerSandbox(spec, queue, output, codeDirectory, log).start();
+        this.processes = processes;
     }
 
     /**
@@ -79,10 +88,13 @@ public final class SandboxHost implements SandboxRuntime {
     }
 
     /**
-     * @return names of the functions that run at the moment.
+     * @return names of the functions that run in this process at the moment.
      */
     public List<String> runningFunctions() {
-        return handlers.values().stream()
+        return active.values().stream()
+                .map(Held::sandbox)
+                .filter(HandlerSandbox.class::isInstance)
+                .map(HandlerSandbox.class::cast)
                 .filter(HandlerSandbox::isRunning)
                 .map(HandlerSandbox::functionName)
                 .toList();
@@ -106,50 +118,31 @@ public final class SandboxHost implements SandboxRuntime {
 
     @Override
     public void startSandbox(final StartSandboxDecoder command) {
-        final long sandboxId = command.sandboxId();
         final SandboxKind kind = command.kind();
-        final int slots = command.sandboxSlots();
         if (kind == SandboxKind.SYNTHETIC) {
-            synthetic.start(sandboxId, slots, command.startUpNs());
+            synthetic.start(command.sandboxId(), command.sandboxSlots(), command.startUpNs());
             return;
         }
-        final long functionId = command.functionId();
-        final int version = (int) command.functionVersion();
-        final String name = command.name();
-        if (kind != SandboxKind.HANDLER || slots != 1) {
-            final String text = "kind " + kind + " with " + slots + " slots is not supported";
-            startFailed(sandboxId, name, new StartProblem(functionId, version, true, text));
+        final SandboxSpec spec = SandboxSpec.of(command);
+        final ActiveSandbox.Starter starter =
+                kind == SandboxKind.HANDLER
+                        ? handlers
+                        : kind == SandboxKind.PROCESS ? processes : null;
+        if (starter == null) {
+            notices.startFailed(
+                    spec, StartProblem.of(spec, true, "kind " + kind + " is not supported"));
             return;
         }
+        final RunLog output =
+                new RunLog(spec, logs == null ? null : logs.open(spec.name(), spec.functionId()));
         try {
-            final HandlerSandbox sandbox =
-                    new HandlerSandbox(
-                            sandboxId,
-                            functionId,
-                            name,
-                            version,
-                            command.code(),
-                            codeDirectory,
-                            notices,
-                            log,
-                            logs);
-            sandbox.start();
-            handlers.put(sandboxId, sandbox);
+            active.put(
+                    spec.id(),
+                    new Held(starter.start(spec, notices, output), new Run[spec.slots()]));
         } catch (final Throwable problem) { // no thread to be had
-            startFailed(sandboxId, name, StartProblem.of(functionId, version, true, problem));
+            output.close();
+            notices.startFailed(spec, StartProblem.of(spec, true, problem));
         }
-    }
-
-    private void startFailed(
-            final long sandboxId, final String functionName, final StartProblem problem) {
-        log.accept(
-                "sandbox "
-                        + Long.toHexString(sandboxId)
-                        + " of "
-                        + functionName
-                        + " did not start: "
-                        + problem.text());
-        notices.startFailed(sandboxId, problem);
     }
 
     /**
@@ -162,9 +155,9 @@ public final class SandboxHost implements SandboxRuntime {
 
     @Override
     public void stopSandbox(final long sandboxId) {
-        final HandlerSandbox handler = handlers.get(sandboxId);
-        if (handler != null) {
-            handler.stop();
+        final Held held = active.get(sandboxId);
+        if (held != null) {
+            held.sandbox.stop();
         } else if (synthetic.holds(sandboxId)) {
             synthetic.stop(sandboxId);
         } else {
@@ -175,11 +168,12 @@ public final class SandboxHost implements SandboxRuntime {
     @Override
     public void run(final RunDecoder run, final RunInput input) {
         final long sandboxId = run.sandboxId();
-        final HandlerSandbox handler = handlers.get(sandboxId);
-        if (handler != null) {
-            final byte[] payload = input.takePayload();
-            handler.invoke(run.token(), run.invocationId(), idOf(run), run.timeoutNs(), payload);
-            hasHandedOver = true;
+        final Held held = active.get(sandboxId);
+        if (held != null) {
+            final Run begun = new Run(run, input.takePayload(), input.attributes());
+            held.runs[begun.slot] = begun;
+            held.sandbox.run(begun);
+            hasHandedOver |= held.sandbox instanceof HandlerSandbox;
         } else if (synthetic.holds(sandboxId)) {
             synthetic.run(run, input);
         } else {
@@ -187,20 +181,20 @@ public final class SandboxHost implements SandboxRuntime {
         }
     }
 
-    /** Runs under one booking share its invocation; a function is to tell them apart. */
-    private static long idOf(final RunDecoder run) {
-        final boolean isFirst = !BookingMark.isBooking(run.payloadLength()) || run.sequence() == 1;
-        return isFirst
-                ? run.invocationId()
-                : Long.MIN_VALUE
-                        | SplitMix.mix(run.invocationId() + run.sequence() * SplitMix.STEP);
+    @Override
+    public void resultTaken(
+            final long sandboxId, final int sandboxSlot, final long token, final int bytes) {
+        final Held held = active.get(sandboxId);
+        if (held != null && held.has(sandboxSlot, token)) {
+            held.runs[sandboxSlot].taken(bytes);
+        }
     }
 
     @Override
     public void interrupt(final long sandboxId, final int sandboxSlot, final long token) {
-        final HandlerSandbox handler = handlers.get(sandboxId);
-        if (handler != null) {
-            handler.interrupt(token);
+        final Held held = active.get(sandboxId);
+        if (held != null && held.has(sandboxSlot, token)) {
+            held.sandbox.interrupt(held.runs[sandboxSlot]);
         } else if (synthetic.holds(sandboxId)) {
             synthetic.interrupt(sandboxId, sandboxSlot, token);
         }

@@ -1,6 +1,9 @@
 package io.berth.worker.sandbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.lang.reflect.InvocationTargetException;
+import java.util.stream.Collectors;
 
 /**
  * Why a sandbox did not start.
@@ -9,17 +12,22 @@ import java.lang.reflect.InvocationTargetException;
  * @param text one line for people.
  */
 public record StartProblem(long functionId, int functionVersion, boolean isFinal, String text) {
-    private static final int MAX_CHARS = 160;
+    /** A message has 512 bytes for this and the name of the worker. */
+    private static final int MAX_BYTES = 430;
+
+    /** With any text, which becomes one line that a terminal can show. */
+    public static StartProblem of(
+            final SandboxSpec sandbox, final boolean isFinal, final String text) {
+        return new StartProblem(
+                sandbox.functionId(), sandbox.functionVersion(), isFinal, line(text));
+    }
 
     /**
      * @param isLoaded whether the function was there, so that what it does may go well another
      *     time.
      */
     static StartProblem of(
-            final long functionId,
-            final int functionVersion,
-            final boolean isLoaded,
-            final Throwable problem) {
+            final SandboxSpec sandbox, final boolean isLoaded, final Throwable problem) {
         final boolean isItsOwn =
                 isLoaded
                         || problem instanceof InvocationTargetException
@@ -31,11 +39,17 @@ public record StartProblem(long functionId, int functionVersion, boolean isFinal
                 !isItsOwn && problem instanceof IllegalArgumentException
                         ? problem.getMessage()
                         : HandlerSandbox.describe(told);
-        return new StartProblem(functionId, functionVersion, !isItsOwn, line(text));
+        return of(sandbox, !isItsOwn, text);
     }
 
     private static String line(final String text) {
-        final String line = text.strip().replaceAll("\\s*\\R\\s*", " | ");
-        return line.length() <= MAX_CHARS ? line : line.substring(0, MAX_CHARS) + "…";
+        final String line =
+                text.lines()
+                        .map(String::strip)
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining(" | "))
+                        .replaceAll("\\p{Cc}", " ");
+        final byte[] bytes = line.getBytes(UTF_8);
+        return bytes.length <= MAX_BYTES ? line : new String(bytes, 0, MAX_BYTES, UTF_8) + "…";
     }
 }

@@ -19,7 +19,7 @@ class NoticeQueueTest {
     private static final long SANDBOX = 7;
 
     private final Waiter waiter = new ParkingWaiter();
-    private final NoticeQueue notices = new NoticeQueue(waiter::wake);
+    private final NoticeQueue notices = new NoticeQueue(waiter::wake, line -> {});
 
     @Test
     void shouldWakeTheWorkersThreadFromItsWait() throws Exception {

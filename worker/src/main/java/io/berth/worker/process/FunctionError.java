@@ -1,0 +1,129 @@
+package io.berth.worker.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.berth.isolation.GuestEnd;
+import io.berth.wire.PayloadLimits;
+import io.berth.wire.ResultAttributes;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * A failure as Lambda tells it.
+ *
+ * @param body what the caller gets: JSON with errorType and errorMessage, or what a runtime posted.
+ */
+record FunctionError(String type, String message, byte[] body) {
+    /** A longer body is replaced by one with the start of its message. */
+    static final int MOST_BYTES = PayloadLimits.INLINE;
+
+    private static final int MOST_CHARS = 4_096;
+    private static final JsonFactory JSON = new JsonFactory();
+    private static final Map<Integer, String> SIGNALS =
+            Map.of(
+                    4,
+                    "illegal instruction",
+                    6,
+                    "aborted",
+                    7,
+                    "bus error",
+                    9,
+                    "killed",
+                    11,
+                    "segmentation fault",
+                    13,
+                    "broken pipe",
+                    15,
+                    "terminated");
+
+    static FunctionError of(final String type, final String message) {
+        final String json =
+                "{\"errorType\":" + quoted(type) + ",\"errorMessage\":" + quoted(message) + "}";
+        return new FunctionError(type, message, json.getBytes(UTF_8));
+    }
+
+    static String quoted(final String text) {
+        final String cut = text.length() <= MOST_CHARS ? text : text.substring(0, MOST_CHARS) + "…";
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(cut)) + '"';
+    }
+
+    /**
+     * What a runtime has posted, which may be anything.
+     *
+     * @param typeHeader null: there was none.
+     */
+    static FunctionError posted(final String typeHeader, final byte[] body) {
+        String type = typeHeader == null ? "Runtime.Unknown" : typeHeader;
+        String message = new String(body, UTF_8);
+        try (JsonParser json = JSON.createParser(message)) {
+            final boolean isObject = json.nextToken() == JsonToken.START_OBJECT;
+            while (isObject && json.nextToken() == JsonToken.FIELD_NAME) {
+                final String name = json.currentName();
+                if (json.nextToken() != JsonToken.VALUE_STRING) {
+                    json.skipChildren();
+                } else if (name.equals("errorType")) {
+                    type = json.getText();
+                } else if (name.equals("errorMessage")) {
+                    message = json.getText();
+                }
+            }
+        } catch (final IOException ignored) {
+            // No JSON, or cut: what was read up to there counts.
+        }
+        return body.length == 0 || body.length > MOST_BYTES
+                ? of(type, message)
+                : new FunctionError(type, message, body);
+    }
+
+    static FunctionError tooLarge() {
+        return of(
+                ResultAttributes.TOO_LARGE,
+                "Response payload size exceeded maximum allowed payload size ("
+                        + PayloadLimits.WHOLE
+                        + " bytes).");
+    }
+
+    static FunctionError timedOut(final long timeoutNs) {
+        return of(
+                "Sandbox.Timedout",
+                String.format(Locale.ROOT, "Task timed out after %.2f seconds", timeoutNs / 1e9));
+    }
+
+    static FunctionError ended(final GuestEnd end, final int memoryMb) {
+        final String exited = "Runtime exited with error: ";
+        return switch (end.cause()) {
+            case EXITED ->
+                    of(
+                            "Runtime.ExitError",
+                            end.number() == 0
+                                    ? "Runtime exited without providing a reason"
+                                    : exited + "exit status " + end.number());
+            case SIGNALLED, KILLED ->
+                    of(
+                            "Runtime.ExitError",
+                            exited
+                                    + "signal: "
+                                    + SIGNALS.getOrDefault(
+                                            end.number(), Integer.toString(end.number())));
+            case OUT_OF_MEMORY ->
+                    of(
+                            "Runtime.OutOfMemory",
+                            exited + "signal: killed (out of memory: it has " + memoryMb + " MB)");
+        };
+    }
+
+    /** The same, as the answer to one call. */
+    FunctionError forRequest(final String requestId) {
+        return of(type, "RequestId: " + requestId + " Error: " + message);
+    }
+
+    @Override
+    public String toString() {
+        return type + ": " + message;
+    }
+}

@@ -1,0 +1,112 @@
+package io.berth.worker.process;
+
+import io.berth.code.CodeCache;
+import io.berth.code.FunctionRuntime;
+import io.berth.isolation.Guest;
+import io.berth.isolation.GuestSpec;
+import io.berth.isolation.Launcher;
+import io.berth.worker.sandbox.ActiveSandbox;
+import io.berth.worker.sandbox.NoticeQueue;
+import io.berth.worker.sandbox.Run;
+import io.berth.worker.sandbox.RunLog;
+import io.berth.worker.sandbox.SandboxSpec;
+import io.berth.worker.sandbox.StartProblem;
+import io.netty.channel.EventLoop;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+
+/**
+ * A sandbox whose function is a process. Its start, which may wait for code, has a thread; from the
+ * launch on everything goes to a {@link RuntimeSession} on the event loop.
+ */
+final class ProcessSandbox implements ActiveSandbox {
+    private final SandboxSpec spec;
+    private final NoticeQueue notices;
+    private final RunLog log;
+    private EventLoop loop;
+    private RuntimeSession session;
+    private boolean isStopped;
+
+    ProcessSandbox(final SandboxSpec spec, final NoticeQueue notices, final RunLog log) {
+        this.spec = spec;
+        this.notices = notices;
+        this.log = log;
+    }
+
+    /** Blocks until the guest is launched. */
+    void start(final ProcessSandboxes host) {
+        CodeCache.Code code = null;
+        try {
+            code = host.code(spec);
+            final Launcher launcher = host.launcher();
+            final GuestSpec program =
+                    host.runtimes().guest(spec, code, launcher.codePath(code.directory()));
+            if (open(launcher.eventLoop(), code.manifest().runtime() == FunctionRuntime.HANDLER)) {
+                final Guest guest =
+                        launcher.launch(
+                                program,
+                                channel ->
+                                        RuntimeConnection.serve(
+                                                session, channel, host.longHeads()));
+                guest.end().thenRun(code::close);
+                code = null;
+                loop.execute(() -> session.launched(guest));
+            }
+        } catch (final Runtimes.NoEntryPoint problem) {
+            fail(StartProblem.of(spec, true, problem.getMessage()));
+        } catch (final IOException | RuntimeException | Error problem) {
+            final boolean isWorded =
+                    problem instanceof IOException
+                            && !(problem instanceof FileSystemException)
+                            && problem.getMessage() != null;
+            fail(
+                    StartProblem.of(
+                            spec, false, isWorded ? problem.getMessage() : problem.toString()));
+        } finally {
+            if (code != null) {
+                code.close();
+            }
+            if (session == null) {
+                log.close();
+            }
+        }
+    }
+
+    private synchronized boolean open(final EventLoop eventLoop, final boolean isHandler) {
+        if (!isStopped) {
+            loop = eventLoop;
+            session = new RuntimeSession(spec, isHandler, notices, log, loop);
+        }
+        return !isStopped;
+    }
+
+    private synchronized void fail(final StartProblem problem) {
+        if (session != null) {
+            loop.execute(() -> session.notLaunched(problem));
+        } else if (isStopped) {
+            notices.problem(spec, problem);
+        } else {
+            notices.startFailed(spec, problem);
+        }
+    }
+
+    @Override
+    public void run(final Run run) {
+        loop.execute(() -> session.run(run));
+    }
+
+    @Override
+    public void interrupt(final Run run) {
+        loop.execute(() -> session.interrupt(run));
+    }
+
+    @Override
+    public synchronized void stop() {
+        isStopped = true;
+        if (session == null) {
+            notices.stopped(spec.id()); // a download may go on, for the next start
+        } else {
+            loop.execute(session::stop);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.berth.worker.process;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.berth.wire.PayloadLimits;
+import io.berth.worker.sandbox.NoticeQueue;
+import io.berth.worker.sandbox.ResultParts;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.util.AsciiString;
+import java.io.ByteArrayOutputStream;
+import java.util.Base64;
+
+/**
+ * The body of a request to {@code /response}. A short one is handed over whole. A stream or a long
+ * one goes on in parts, and the connection is read only as fast as those are taken.
+ */
+final class ResultUpload {
+    private static final AsciiString MODE =
+            AsciiString.cached("lambda-runtime-function-response-mode");
+    private static final AsciiString ERROR_BODY =
+            AsciiString.cached("lambda-runtime-function-error-body");
+
+    private final ProcessRun run;
+    private final NoticeQueue notices;
+    private final Channel channel;
+    private final boolean isStream;
+    private final ByteArrayOutputStream held = new ByteArrayOutputStream();
+    private ResultParts parts;
+    private long length;
+    private boolean isTooLarge;
+
+    ResultUpload(
+            final ProcessRun run,
+            final HttpRequest request,
+            final NoticeQueue notices,
+            final Channel channel) {
+        this.run = run;
+        this.notices = notices;
+        this.channel = channel;
+        isStream = request.headers().contains(MODE, "streaming", true);
+        isTooLarge = !isStream && HttpUtil.getContentLength(request, 0L) > PayloadLimits.WHOLE;
+        run.contentType = request.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
+    }
+
+    boolean isTooLarge() {
+        return isTooLarge;
+    }
+
+    void add(final ByteBuf content) {
+        length += content.readableBytes();
+        isTooLarge |= !isStream && length > PayloadLimits.WHOLE;
+        if (isTooLarge || run.state == ProcessRun.State.OVER) {
+            return;
+        }
+        final byte[] bytes = ByteBufUtil.getBytes(content);
+        if (!isStream && length <= PayloadLimits.INLINE) {
+            held.writeBytes(bytes);
+            return;
+        }
+        if (parts == null) {
+            parts =
+                    run.run.stream(
+                            notices,
+                            run.contentType,
+                            () -> channel.eventLoop().execute(this::pace));
+            parts.add(held.toByteArray(), 0, held.size());
+            held.reset();
+        }
+        parts.add(bytes, 0, bytes.length);
+        pace();
+    }
+
+    private void pace() {
+        if (run.state == ProcessRun.State.POSTING) {
+            channel.config().setAutoRead(!parts.isFull());
+        }
+    }
+
+    /** The body is complete. Returns why it is no result, or null. */
+    FunctionError end(final HttpHeaders trailers) {
+        channel.config().setAutoRead(true);
+        // Go announces both with every body, and may send them empty.
+        final String type = trailers.get(RuntimeConnection.ERROR_TYPE, "");
+        final String body = trailers.get(ERROR_BODY, "");
+        if (!type.isEmpty() || !body.isEmpty()) {
+            return FunctionError.posted(type.isEmpty() ? null : type, decoded(body));
+        }
+        run.result = held.toByteArray();
+        return isTooLarge ? FunctionError.tooLarge() : null;
+    }
+
+    private static byte[] decoded(final String base64) {
+        try {
+            return Base64.getDecoder().decode(base64);
+        } catch (final IllegalArgumentException plainText) {
+            return base64.getBytes(ISO_8859_1);
+        }
+    }
+}

@@ -1,0 +1,291 @@
+package io.berth.worker.process;
+
+import io.berth.wire.PayloadLimits;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.AsciiString;
+import java.io.ByteArrayOutputStream;
+import java.util.concurrent.Semaphore;
+
+/** One connection of a guest to its Runtime API: routes, and what a connection may cost. */
+final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
+    static final AsciiString ERROR_TYPE = AsciiString.cached("lambda-runtime-function-error-type");
+
+    private static final String INVOCATION = "/2018-06-01/runtime/invocation/";
+    private static final String NEXT = INVOCATION + "next";
+
+    /** Clients put the cause of an error, up to 1 MB of it, into a header. */
+    private static final int LONGEST_HEAD = (1 << 20) + (64 << 10);
+
+    /** A longer one needs a permit, of which the worker has few. */
+    private static final int USUAL_HEAD = 64 << 10;
+
+    private final RuntimeSession session;
+    private final Channel channel;
+    private final Semaphore longHeads;
+    private int undecodedBytes;
+    private boolean hasPermit;
+    private boolean keepsAlive;
+
+    /** Its last request is not answered yet. */
+    private boolean isWaiting;
+
+    // of the request that is being read
+    private HttpRequest request;
+    private long bodyLength;
+    private FullHttpResponse decided;
+    private ProcessRun posting;
+    private ResultUpload upload;
+    private ByteArrayOutputStream body;
+
+    private RuntimeConnection(
+            final RuntimeSession session, final Channel channel, final Semaphore longHeads) {
+        this.session = session;
+        this.channel = channel;
+        this.longHeads = longHeads;
+    }
+
+    static void serve(
+            final RuntimeSession session, final Channel channel, final Semaphore longHeads) {
+        final RuntimeConnection connection = new RuntimeConnection(session, channel, longHeads);
+        if (!session.admits(connection)) {
+            channel.close();
+            return;
+        }
+        channel.config().setOption(ChannelOption.TCP_NODELAY, true);
+        final HttpDecoderConfig limits =
+                new HttpDecoderConfig()
+                        .setMaxHeaderSize(LONGEST_HEAD)
+                        .setMaxChunkSize(PayloadLimits.INLINE);
+        channel.pipeline()
+                .addLast(
+                        connection.new HeadMeter(),
+                        new HttpRequestDecoder(limits),
+                        new HttpResponseEncoder(),
+                        connection);
+    }
+
+    /** Answers its request to {@code /next}. */
+    void deliver(final ProcessRun run, final byte[] payload) {
+        isWaiting = false;
+        answer(RuntimeAnswers.event(session.spec(), run.run, payload))
+                .addListener(
+                        sent -> {
+                            if (!sent.isSuccess()) {
+                                session.cut(
+                                        run,
+                                        "Runtime.Unknown",
+                                        "Runtime did not take the event: " + sent.cause());
+                                close();
+                            }
+                        });
+        channel.flush();
+    }
+
+    void close() {
+        channel.flush().close();
+    }
+
+    @Override
+    protected void channelRead0(final ChannelHandlerContext context, final HttpObject part) {
+        undecodedBytes = 0;
+        if (!channel.isActive()) {
+            return;
+        }
+        if (part.decoderResult().isFailure()) {
+            answer(
+                    RuntimeAnswers.refusal(
+                            HttpResponseStatus.BAD_REQUEST,
+                            "InvalidRequest",
+                            part.decoderResult().cause().toString()));
+            close();
+        } else if (part instanceof HttpRequest head) {
+            begin(head);
+        } else {
+            read(((HttpContent) part).content());
+            if (part instanceof LastHttpContent last) {
+                end(last.trailingHeaders());
+            }
+        }
+    }
+
+    private void begin(final HttpRequest head) {
+        // Answers would be out of order, or pile up unread.
+        if (isWaiting || !channel.isWritable() || !session.admitsRequest()) {
+            close();
+            return;
+        }
+        request = head;
+        keepsAlive = HttpUtil.isKeepAlive(head);
+        bodyLength = 0;
+        body = new ByteArrayOutputStream(0);
+        final String path = head.uri();
+        final int slash = path.lastIndexOf('/');
+        final boolean isResult = path.endsWith("/response");
+        if (head.method().equals(HttpMethod.POST)
+                && path.startsWith(INVOCATION)
+                && slash >= INVOCATION.length()
+                && (isResult || path.endsWith("/error"))) {
+            beginPost(session.find(path.substring(INVOCATION.length(), slash)), isResult);
+        }
+        if (HttpUtil.is100ContinueExpected(head)) {
+            channel.write(
+                    new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+        }
+    }
+
+    private void beginPost(final ProcessRun run, final boolean isResult) {
+        if (run == null) {
+            decided =
+                    RuntimeAnswers.refusal(
+                            HttpResponseStatus.BAD_REQUEST,
+                            "InvalidRequestID",
+                            "Invalid request ID");
+        } else if (!isResult && run.error != null) {
+            // Java's client reports the 413 of its result, and would end if that were refused too.
+            decided = RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED);
+        } else if (run.state != ProcessRun.State.DELIVERED) {
+            decided = RuntimeAnswers.outOfOrder("a call has one response or one error");
+        } else {
+            run.state = ProcessRun.State.POSTING;
+            posting = run;
+            upload = isResult ? new ResultUpload(run, request, session.notices(), channel) : null;
+        }
+    }
+
+    private void read(final ByteBuf content) {
+        bodyLength += content.readableBytes();
+        if (bodyLength > (upload == null ? PayloadLimits.WHOLE : 2L * PayloadLimits.STREAMED)) {
+            close(); // it may never end
+        } else if (upload != null) {
+            upload.add(content);
+        } else if (body.size() <= FunctionError.MOST_BYTES) {
+            body.writeBytes(ByteBufUtil.getBytes(content));
+        }
+    }
+
+    private void end(final HttpHeaders trailers) {
+        if (decided != null) {
+            answer(decided);
+        } else if (posting != null) {
+            session.answered(posting, upload == null ? postedError() : upload.end(trailers));
+            answer(
+                    upload != null && upload.isTooLarge()
+                            ? RuntimeAnswers.refusal(
+                                    HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+                                    "RequestEntityTooLarge",
+                                    FunctionError.tooLarge().message())
+                            : RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED));
+        } else if (request.method().equals(HttpMethod.GET) && request.uri().equals(NEXT)) {
+            isWaiting = true;
+            session.next(this);
+        } else {
+            serveRare(request.method() + " " + request.uri());
+        }
+        request = null;
+        decided = null;
+        posting = null;
+        upload = null;
+        body = null;
+    }
+
+    /** Extensions are let in and get no events: Go's client registers one to hear of its end. */
+    private void serveRare(final String route) {
+        switch (route) {
+            case "POST /2018-06-01/runtime/init/error", "POST /2020-01-01/extension/init/error" ->
+                    answer(
+                            session.initFailed(postedError())
+                                    ? RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED)
+                                    : RuntimeAnswers.outOfOrder("the runtime has started already"));
+            case "POST /2020-01-01/extension/register" ->
+                    answer(RuntimeAnswers.extensionRegistered(session.spec()));
+            case "GET /2020-01-01/extension/event/next" -> isWaiting = true;
+            case "POST /2020-01-01/extension/exit/error" ->
+                    answer(RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED));
+            case "GET /2018-06-01/ping", "PUT /2022-07-01/telemetry", "PUT /2020-08-15/logs" ->
+                    answer(RuntimeAnswers.ok(HttpResponseStatus.OK));
+            default ->
+                    answer(
+                            RuntimeAnswers.refusal(
+                                    HttpResponseStatus.NOT_FOUND, "NotFound", "no route " + route));
+        }
+    }
+
+    private FunctionError postedError() {
+        return FunctionError.posted(request.headers().get(ERROR_TYPE), body.toByteArray());
+    }
+
+    /** The decoder keeps the memory of a long head for as long as its connection lasts. */
+    private ChannelFuture answer(final FullHttpResponse answer) {
+        if (keepsAlive && !hasPermit) {
+            return channel.write(answer);
+        }
+        HttpUtil.setKeepAlive(answer, false);
+        return channel.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    /** Who has sent result and {@code /next} together is woken once, for both answers. */
+    @Override
+    public void channelReadComplete(final ChannelHandlerContext context) {
+        if (!isWaiting) {
+            channel.flush();
+        }
+    }
+
+    @Override
+    public void channelInactive(final ChannelHandlerContext context) {
+        session.closed(this);
+        if (hasPermit) {
+            longHeads.release();
+        }
+        if (upload != null && upload.isTooLarge()) {
+            session.answered(posting, FunctionError.tooLarge());
+        } else if (posting != null) {
+            session.cut(
+                    posting,
+                    "Runtime.TruncatedResponse",
+                    "Runtime did not send its response to the end");
+        }
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable problem) {
+        channel.close();
+    }
+
+    /** Counts what the decoder has got without making anything of it. */
+    private final class HeadMeter extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(final ChannelHandlerContext context, final Object bytes) {
+            undecodedBytes += ((ByteBuf) bytes).readableBytes();
+            context.fireChannelRead(bytes);
+            if (undecodedBytes > USUAL_HEAD && !hasPermit) {
+                hasPermit = longHeads.tryAcquire();
+                if (!hasPermit) {
+                    close();
+                }
+            }
+        }
+    }
+}

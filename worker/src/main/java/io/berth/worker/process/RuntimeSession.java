@@ -1,0 +1,395 @@
+package io.berth.worker.process;
+
+import io.berth.isolation.Guest;
+import io.berth.isolation.GuestEnd;
+import io.berth.worker.process.ProcessRun.State;
+import io.berth.worker.sandbox.NoticeQueue;
+import io.berth.worker.sandbox.Run;
+import io.berth.worker.sandbox.RunLog;
+import io.berth.worker.sandbox.SandboxSpec;
+import io.berth.worker.sandbox.StartProblem;
+import io.netty.channel.EventLoop;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * The life of one guest, from its launch to its end: which of its requests to {@code /next} gets
+ * which run, and when a run is over. All of it on the event loop.
+ */
+final class RuntimeSession {
+    private static final long MS = 1_000_000L;
+
+    /** Calls that follow each other do not pay for thawing. */
+    private static final long FREEZE_AFTER_NS = 1_000 * MS;
+
+    /** A runtime may work on after its answer; the caller waits for that no longer than this. */
+    private static final long RESULT_GRACE_NS = 20 * MS;
+
+    /** After an error runtimes print its trace, and some end: no next call is to meet that. */
+    private static final long ERROR_GRACE_NS = 1_000 * MS;
+
+    /** For {@code close()} of a handler; well within the time after which a stop is stuck. */
+    private static final long CLOSE_GRACE_MS = 500;
+
+    /** A start that is stopped sooner is no longer needed, rather than too slow. */
+    private static final long SLOW_START_NS = 2_000 * MS;
+
+    /** The protocol has read the clock a moment before the run did. */
+    private static final long CLOCK_MARGIN_NS = 50 * MS;
+
+    private static final int SPARE_CONNECTIONS = 16;
+
+    /** Connections and requests from one call to the next: the event loop is everybody's. */
+    private static final int MOST_REQUESTS = 2_000;
+
+    /** Runtimes put it into paths as it is. */
+    private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_-]+");
+
+    private final SandboxSpec spec;
+    private final boolean isHandler;
+    private final NoticeQueue notices;
+    private final RunLog log;
+    private final EventLoop loop;
+    private final Map<String, ProcessRun> runs = new LinkedHashMap<>();
+    private final Deque<ProcessRun> queued = new ArrayDeque<>();
+    private final Deque<ProcessRun> answered = new ArrayDeque<>();
+    private final Deque<RuntimeConnection> waiting = new ArrayDeque<>();
+    private final List<RuntimeConnection> connections = new ArrayList<>();
+    private Guest guest;
+    private GuestOutput output;
+    private byte[] outputOfStart;
+    private long idleSinceNs;
+    private int requests;
+    private boolean isReady;
+    private boolean isFrozen;
+    private boolean isStopping;
+    private boolean isEnding;
+    private boolean isGone;
+
+    /** For which it is ended, null: none. */
+    private FunctionError fault;
+
+    /**
+     * @param isHandler whether it is a handler of Berth's, which gets an empty payload as it is,
+     *     and time to close.
+     */
+    RuntimeSession(
+            final SandboxSpec spec,
+            final boolean isHandler,
+            final NoticeQueue notices,
+            final RunLog log,
+            final EventLoop loop) {
+        this.spec = spec;
+        this.isHandler = isHandler;
+        this.notices = notices;
+        this.log = log;
+        this.loop = loop;
+        idleSinceNs = loop.ticker().nanoTime();
+    }
+
+    SandboxSpec spec() {
+        return spec;
+    }
+
+    NoticeQueue notices() {
+        return notices;
+    }
+
+    // ---- the launcher; connections may come before the guest does
+
+    void launched(final Guest launched) {
+        guest = launched;
+        output = new GuestOutput(guest.output(), log);
+        guest.end().thenAcceptAsync(this::ended, loop);
+        if (isEnding) {
+            guest.kill();
+        }
+        becomeReady();
+        tick();
+    }
+
+    void notLaunched(final StartProblem problem) {
+        isGone = true;
+        failStart(problem);
+    }
+
+    private void becomeReady() {
+        if (!isReady && !isEnding && guest != null && !waiting.isEmpty()) {
+            isReady = true;
+            idleSinceNs = loop.ticker().nanoTime();
+            output.drain();
+            outputOfStart = output.takeOutputOfStart();
+            log.started();
+            notices.started(spec.id());
+        }
+    }
+
+    private void tick() {
+        if (isGone) {
+            return;
+        }
+        output.drain();
+        final long nowNs = loop.ticker().nanoTime();
+        for (final ProcessRun run : List.copyOf(answered)) {
+            if (!isEnding
+                    && nowNs - run.answeredNs
+                            > (run.error == null ? RESULT_GRACE_NS : ERROR_GRACE_NS)) {
+                finish(run);
+            }
+        }
+        final long patienceNs = FREEZE_AFTER_NS + (waiting.isEmpty() ? spec.timeoutNs() : 0);
+        if (isReady && !isEnding && runs.isEmpty() && nowNs - idleSinceNs > patienceNs) {
+            isFrozen = true;
+            guest.freeze();
+        } else {
+            loop.schedule(this::tick, output.pauseMs(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void thaw() {
+        if (isFrozen) {
+            isFrozen = false;
+            guest.thaw();
+            tick();
+        }
+    }
+
+    private void kill() {
+        isEnding = true;
+        if (guest != null && !isGone) {
+            guest.kill();
+        }
+    }
+
+    private void ended(final GuestEnd end) {
+        final boolean isUnasked = !isEnding || fault != null;
+        isGone = true;
+        isEnding = true;
+        output.drain();
+        final FunctionError cause =
+                fault == null ? FunctionError.ended(end, spec.memoryMb()) : fault;
+        if (!isReady) {
+            failStart(
+                    StartProblem.of(spec, true, cause + (fault == null ? output.lastWords() : "")));
+            return;
+        }
+        if (runs.isEmpty() && isUnasked) {
+            log.note(null, "between two calls: " + cause);
+        }
+        final List<Run> last = new ArrayList<>();
+        for (final ProcessRun run : List.copyOf(runs.values())) {
+            if (run.state != State.ANSWERED || run.isCut) {
+                run.error =
+                        (run.interruption == null ? cause : run.interruption)
+                                .forRequest(run.run.requestId());
+                log.note(run.run, run.error.message());
+            }
+            last.add(conclude(run));
+        }
+        log.close();
+        notices.stopped(spec.id(), last);
+    }
+
+    private void failStart(final StartProblem problem) {
+        if (isStopping) {
+            notices.stopped(spec.id());
+        } else {
+            log.note(null, "did not start: " + problem.text());
+            notices.startFailed(spec, problem);
+        }
+        log.close();
+    }
+
+    // ---- the worker
+
+    void run(final Run run) {
+        if (isGone) {
+            return; // it ends with the word that the sandbox has
+        }
+        final String given = run.attributes().requestId();
+        if (given.isEmpty() || runs.containsKey(given) || !REQUEST_ID.matcher(given).matches()) {
+            final ThreadLocalRandom random = ThreadLocalRandom.current();
+            run.requestId(new UUID(random.nextLong(), random.nextLong()).toString());
+        }
+        final ProcessRun added = new ProcessRun(run);
+        runs.put(run.requestId(), added);
+        queued.add(added);
+        thaw();
+        log.begin(run);
+        deliver();
+    }
+
+    /** One run can't be taken out of a process, so that ends when all that it has are to end. */
+    void interrupt(final Run run) {
+        final ProcessRun found = runs.get(run.requestId());
+        if (found != null && found.run == run) {
+            found.interruption =
+                    run.remainingNs() < CLOCK_MARGIN_NS
+                            ? FunctionError.timedOut(spec.timeoutNs())
+                            : FunctionError.of("Sandbox.Cancelled", "Task was cancelled");
+            killIfAllAreInterrupted();
+        }
+    }
+
+    private void killIfAllAreInterrupted() {
+        for (final ProcessRun run : runs.values()) {
+            if (run.interruption == null) {
+                return;
+            }
+        }
+        if (!runs.isEmpty()) {
+            kill();
+        }
+    }
+
+    void stop() {
+        isStopping = true;
+        if (isGone) {
+            notices.stopped(spec.id());
+        } else if (isReady && isHandler && !isEnding) {
+            isEnding = true;
+            thaw();
+            List.copyOf(connections).forEach(RuntimeConnection::close);
+            loop.schedule(this::kill, CLOSE_GRACE_MS, TimeUnit.MILLISECONDS);
+        } else {
+            tellIfSlow();
+            kill();
+        }
+    }
+
+    private void tellIfSlow() {
+        final long tookNs = loop.ticker().nanoTime() - idleSinceNs;
+        if (!isReady && guest != null && tookNs > SLOW_START_NS) {
+            final String text =
+                    "Sandbox.Timedout: it had not asked for a call "
+                            + Math.round(tookNs / 1e9)
+                            + " s after its start"
+                            + output.lastWords();
+            log.note(null, "did not start: " + text);
+            notices.problem(spec, StartProblem.of(spec, false, text));
+        }
+    }
+
+    // ---- the runtime
+
+    /** Whether it may have one more connection. */
+    boolean admits(final RuntimeConnection connection) {
+        return admitsRequest()
+                && connections.size() < 2 * spec.slots() + SPARE_CONNECTIONS
+                && connections.add(connection);
+    }
+
+    boolean admitsRequest() {
+        if (++requests > MOST_REQUESTS) {
+            endFor(
+                    FunctionError.of(
+                            "Runtime.TooManyRequests",
+                            "Runtime asked its API "
+                                    + MOST_REQUESTS
+                                    + " times without taking a call"));
+        }
+        return !isEnding;
+    }
+
+    private void endFor(final FunctionError error) {
+        if (!isEnding) {
+            fault = error;
+            kill();
+        }
+    }
+
+    void closed(final RuntimeConnection connection) {
+        connections.remove(connection);
+        waiting.remove(connection);
+    }
+
+    /** Whether it was still starting, as it must be for that. */
+    boolean initFailed(final FunctionError error) {
+        if (!isReady) {
+            endFor(error);
+        }
+        return !isReady;
+    }
+
+    void next(final RuntimeConnection connection) {
+        waiting.push(connection); // the thread that ran last is the warmest
+        becomeReady();
+        if (!answered.isEmpty()) {
+            finish(answered.peek());
+        }
+        deliver();
+    }
+
+    private void deliver() {
+        while (!isEnding && !queued.isEmpty() && !waiting.isEmpty()) {
+            final ProcessRun run = queued.poll();
+            // The worker may have stood still: past its limit the slot may be another's.
+            if (run.interruption == null && run.run.remainingNs() > 0) {
+                final byte[] payload = run.run.takePayload();
+                requests = 0;
+                run.state = State.DELIVERED;
+                waiting.pop()
+                        .deliver(
+                                run,
+                                payload.length > 0 || isHandler ? payload : new byte[] {'{', '}'});
+            }
+        }
+    }
+
+    /** Null: no such run goes on. */
+    ProcessRun find(final String requestId) {
+        return runs.get(requestId);
+    }
+
+    /**
+     * @param error null: it has its result.
+     */
+    void answered(final ProcessRun run, final FunctionError error) {
+        if (run.state != State.DELIVERED && run.state != State.POSTING) {
+            return;
+        }
+        run.error = error;
+        run.state = State.ANSWERED;
+        run.answeredNs = loop.ticker().nanoTime();
+        answered.add(run);
+        if (error == null && !waiting.isEmpty() && !isEnding) {
+            finish(run);
+        }
+    }
+
+    /** The connection has failed that carried the payload or the result. */
+    void cut(final ProcessRun run, final String type, final String message) {
+        run.isCut = run.state != State.ANSWERED;
+        answered(run, FunctionError.of(type, message).forRequest(run.run.requestId()));
+    }
+
+    private void finish(final ProcessRun run) {
+        output.drain();
+        notices.runEnded(conclude(run));
+        idleSinceNs = loop.ticker().nanoTime();
+        killIfAllAreInterrupted();
+    }
+
+    private Run conclude(final ProcessRun over) {
+        final Run run = over.run;
+        over.state = State.OVER;
+        runs.remove(run.requestId());
+        answered.remove(over);
+        byte[] tail = log.end(run, run.wantsTail() ? guest.peakMemoryBytes() : 0);
+        if (outputOfStart != null && run.wantsTail()) {
+            tail = GuestOutput.tailOf(outputOfStart, tail);
+        }
+        outputOfStart = null;
+        return over.error == null
+                ? run.end(true, over.result, over.contentType, tail)
+                : run.end(false, over.error.body(), over.error.type(), tail);
+    }
+}

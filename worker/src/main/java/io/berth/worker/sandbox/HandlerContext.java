@@ -1,0 +1,69 @@
+package io.berth.worker.sandbox;
+
+import io.berth.worker.function.InvocationContext;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/** A run as a handler sees it, which may keep it for longer than the run. */
+final class HandlerContext implements InvocationContext {
+    private final SandboxSpec spec;
+    private final Run run;
+    private final NoticeQueue notices;
+    private OutputStream stream;
+    private boolean isOver;
+
+    HandlerContext(final SandboxSpec spec, final Run run, final NoticeQueue notices) {
+        this.spec = spec;
+        this.run = run;
+        this.notices = notices;
+    }
+
+    /** Under a booking the next run has the same token: nothing of this one may reach it. */
+    synchronized void end() {
+        isOver = true;
+    }
+
+    @Override
+    public long invocationId() {
+        return run.invocationId();
+    }
+
+    @Override
+    public String functionName() {
+        return spec.name();
+    }
+
+    @Override
+    public int functionVersion() {
+        return spec.functionVersion();
+    }
+
+    @Override
+    public long remainingTimeNs() {
+        return run.remainingNs();
+    }
+
+    @Override
+    public synchronized OutputStream resultStream() {
+        if (isOver) {
+            throw new IllegalStateException("the invocation has ended");
+        }
+        if (stream == null) {
+            final ResultParts parts = run.stream(notices, "", () -> {});
+            stream =
+                    new OutputStream() {
+                        @Override
+                        public void write(final int oneByte) throws IOException {
+                            write(new byte[] {(byte) oneByte});
+                        }
+
+                        @Override
+                        public void write(final byte[] bytes, final int offset, final int length)
+                                throws IOException {
+                            parts.write(bytes, offset, length);
+                        }
+                    };
+        }
+        return stream;
+    }
+}

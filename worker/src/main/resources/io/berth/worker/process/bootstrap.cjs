@@ -1,0 +1,391 @@
+// Runs a Node handler against the Runtime API of a Berth worker. It reads only as much HTTP as the
+// worker writes, on a plain socket: so a result and the request for the next call are one write.
+"use strict";
+
+const { AsyncLocalStorage } = require("node:async_hooks");
+const fs = require("node:fs");
+const net = require("node:net");
+const path = require("node:path");
+const { Writable } = require("node:stream");
+const { pathToFileURL } = require("node:url");
+const util = require("node:util");
+
+/** @typedef {{head: string, body: Buffer}} Answer */
+/** @typedef {(error?: Error | null) => void} Done */
+
+const env = process.env;
+const NEXT = "GET /2018-06-01/runtime/invocation/next HTTP/1.1\r\nHost: berth\r\n\r\n";
+const CALLS_AT_ONCE = Number(env.AWS_LAMBDA_MAX_CONCURRENCY ?? 1);
+const STREAMS = Symbol.for("aws.lambda.runtime.handler.streaming");
+
+/** @type {AsyncLocalStorage<string>} The request id, where several calls run at once. */
+const requestIds = new AsyncLocalStorage();
+/** @type {Call | undefined} The call that runs, where they run one at a time. */
+let onlyCall;
+
+class Connection {
+  constructor() {
+    const [host, port] = String(env.AWS_LAMBDA_RUNTIME_API).split(":");
+    this.socket = net.connect({ host, port: Number(port), noDelay: true });
+    /** @type {Buffer[]} */
+    this.unread = [];
+    this.missing = 0;
+    /** @type {((answer: Answer) => void)[]} */
+    this.waiting = [];
+    this.socket.on("data", (data) => this.receive(data));
+    this.socket.on("error", () => process.exit(1));
+    this.socket.on("end", () => process.exit(0));
+  }
+
+  /** @returns {Promise<Answer>} */
+  answer() {
+    return new Promise((resolve) => this.waiting.push(resolve));
+  }
+
+  /** @param {Buffer} data */
+  receive(data) {
+    this.unread.push(data);
+    this.missing -= data.length;
+    if (this.missing > 0) return;
+    let rest = this.unread.length === 1 ? data : Buffer.concat(this.unread);
+    for (let at; (at = rest.indexOf("\r\n\r\n")) >= 0; ) {
+      const head = rest.toString("utf8", 0, at + 2);
+      const end = at + 4 + Number(header(head, "Content-Length"));
+      this.missing = end - rest.length;
+      if (this.missing > 0) break;
+      this.waiting.shift()?.({ head, body: rest.subarray(at + 4, end) });
+      rest = rest.subarray(end);
+    }
+    this.unread = rest.length > 0 ? [rest] : [];
+  }
+}
+
+/** @type {(head: string, name: string) => string} */
+const header = (head, name) => {
+  const at = head.indexOf(`\n${name}: `);
+  return at < 0 ? "" : head.slice(at + name.length + 3, head.indexOf("\r", at));
+};
+
+/** @type {(route: string, type: string) => string} */
+const post = (route, type) =>
+  `POST /2018-06-01/runtime/${route} HTTP/1.1\r\nHost: berth\r\nContent-Type: ${type}\r\n`;
+
+/** @type {(route: string, json: string) => string} */
+const whole = (route, json) =>
+  `${post(route, "application/json")}Content-Length: ${Buffer.byteLength(json)}\r\n\r\n${json}`;
+
+/** @type {(name: string, message: string) => Error} */
+const fault = (name, message) =>
+  Object.assign(new Error(message), { name, stack: `${name}: ${message}` });
+
+/**
+ * Prints a failure, and returns it as the body of an error.
+ * @param {unknown} problem
+ */
+function report(problem) {
+  console.error(problem);
+  if (!(problem instanceof Error)) {
+    const errorMessage = util.format("%s", problem);
+    return JSON.stringify({ errorType: typeof problem, errorMessage, trace: [] });
+  }
+  const trace = String(problem.stack).split("\n");
+  return JSON.stringify({ errorType: problem.name, errorMessage: problem.message, trace });
+}
+
+/** What a handler of awslambda.streamifyResponse writes to. */
+class ResponseStream extends Writable {
+  /** @param {Call} call */
+  constructor(call) {
+    super();
+    this.call = call;
+    this.contentType = "application/octet-stream";
+  }
+
+  /** @param {string} type */
+  setContentType(type) {
+    if (this.call.isStreaming || /[^ -~]/.test(type)) {
+      throw fault(
+        "Runtime.InvalidStreamingOperation",
+        "the content type is one line of ASCII, set before the first write",
+      );
+    }
+    this.contentType = type;
+  }
+
+  /** @type {(data: Buffer, encoding: string, done: Done) => void} */
+  _write = (data, _encoding, done) => {
+    const { socket } = this.call.worker;
+    if (this.call.isOver || data.length === 0) return done();
+    socket.cork();
+    socket.write(`${this.head()}${data.length.toString(16)}\r\n`);
+    socket.write(data);
+    const hasRoom = socket.write("\r\n");
+    socket.uncork();
+    if (hasRoom) done();
+    else socket.once("drain", done);
+  };
+
+  /** The head of the request, unless it was sent. */
+  head() {
+    if (this.call.isStreaming) return "";
+    this.call.isStreaming = true;
+    return (
+      post(`invocation/${this.call.id}/response`, this.contentType) +
+      "Lambda-Runtime-Function-Response-Mode: streaming\r\nTransfer-Encoding: chunked\r\n\r\n"
+    );
+  }
+}
+
+class Call {
+  /**
+   * @param {Connection} worker
+   * @param {Answer} next
+   */
+  constructor(worker, next) {
+    this.worker = worker;
+    this.next = next;
+    this.id = header(next.head, "Lambda-Runtime-Aws-Request-Id");
+    this.isStreaming = false;
+    this.isOver = false;
+    /** Called when Node has nothing left to do. */
+    this.onIdle = () => {};
+  }
+
+  /**
+   * @param {Function} handler
+   * @returns {Promise<string>} what is left to send of the result.
+   */
+  async run(handler) {
+    try {
+      const event = this.event();
+      if (STREAMS in handler) return await this.stream(handler, event);
+      const result = await this.result(handler, event);
+      return whole(`invocation/${this.id}/response`, JSON.stringify(result) ?? "null");
+    } catch (problem) {
+      return this.failure(problem);
+    } finally {
+      this.isOver = true;
+    }
+  }
+
+  event() {
+    try {
+      return JSON.parse(this.next.body.toString().trimStart());
+    } catch (problem) {
+      throw fault("Runtime.UnmarshalError", `Unable to unmarshal input: ${problem}`);
+    }
+  }
+
+  context() {
+    const { head } = this.next;
+    const clientContext = header(head, "Lambda-Runtime-Client-Context");
+    return {
+      callbackWaitsForEmptyEventLoop: true,
+      awsRequestId: this.id,
+      ...FUNCTION,
+      invokedFunctionArn: header(head, "Lambda-Runtime-Invoked-Function-Arn"),
+      clientContext: clientContext ? JSON.parse(clientContext) : undefined,
+      getRemainingTimeInMillis: () =>
+        Math.max(0, Number(header(head, "Lambda-Runtime-Deadline-Ms")) - Date.now()),
+    };
+  }
+
+  /**
+   * @param {Function} handler
+   * @param {unknown} event
+   */
+  result(handler, event) {
+    return new Promise((succeed, fail) => {
+      /** @type {(error?: unknown, result?: unknown) => void} */
+      const done = (error, result) =>
+        error === undefined || error === null ? succeed(result) : fail(error);
+      const context = Object.assign(this.context(), { succeed, fail, done });
+      /** @type {typeof done} */
+      const callback = (error, result) => {
+        if (onlyCall && !error && context.callbackWaitsForEmptyEventLoop) {
+          this.onIdle = () => succeed(result);
+        } else {
+          done(error, result);
+        }
+      };
+      this.onIdle = () => succeed(null);
+      const returned = handler(event, context, callback);
+      if (typeof returned?.then === "function") {
+        this.onIdle = () => fail(fault("Runtime.NodeJsExit", "the handler's promise never settled"));
+        returned.then(succeed, fail);
+      } else if (handler.length < 3 && (returned !== undefined || !onlyCall)) {
+        succeed(returned);
+      }
+    });
+  }
+
+  /**
+   * @param {Function} handler
+   * @param {unknown} event
+   */
+  async stream(handler, event) {
+    const stream = new ResponseStream(this);
+    await new Promise((succeed, fail) => {
+      const finished = new Promise((resolve) => stream.on("finish", resolve));
+      const cut = () => fail(fault("Runtime.TruncatedResponse", "the stream was never ended"));
+      stream.on("error", fail).on("close", () => stream.writableFinished || cut());
+      this.onIdle = () => (stream.writableEnded ? succeed(null) : stream.end());
+      Promise.all([handler(event, stream, this.context()), finished]).then(succeed, fail);
+    });
+    return `${stream.head()}0\r\n\r\n`;
+  }
+
+  /** @param {unknown} problem */
+  failure(problem) {
+    const body = report(problem);
+    if (!this.isStreaming) return whole(`invocation/${this.id}/error`, body);
+    return (
+      "0\r\nLambda-Runtime-Function-Error-Type: Unhandled\r\n" +
+      `Lambda-Runtime-Function-Error-Body: ${Buffer.from(body).toString("base64")}\r\n\r\n`
+    );
+  }
+}
+
+const FUNCTION = {
+  functionName: env.AWS_LAMBDA_FUNCTION_NAME,
+  functionVersion: env.AWS_LAMBDA_FUNCTION_VERSION,
+  memoryLimitInMB: env.AWS_LAMBDA_FUNCTION_MEMORY_SIZE,
+  logGroupName: env.AWS_LAMBDA_LOG_GROUP_NAME,
+  logStreamName: env.AWS_LAMBDA_LOG_STREAM_NAME,
+};
+
+/** @param {Function} handler */
+async function serve(handler) {
+  const worker = new Connection();
+  worker.socket.write(NEXT);
+  for (;;) {
+    const call = new Call(worker, await worker.answer());
+    let rest;
+    if (CALLS_AT_ONCE > 1) {
+      rest = await requestIds.run(call.id, () => call.run(handler));
+    } else {
+      onlyCall = call;
+      env._X_AMZN_TRACE_ID = header(call.next.head, "Lambda-Runtime-Trace-Id");
+      worker.socket.unref(); // so that Node says when the handler has left nothing to do
+      rest = await call.run(handler);
+      worker.socket.ref();
+    }
+    if (isCrashing) return;
+    worker.socket.write(rest + NEXT);
+    worker.answer();
+  }
+}
+
+/** @param {string} file */
+async function loadModule(file) {
+  try {
+    if (!file.endsWith(".mjs")) return require(file);
+  } catch (problem) {
+    const { code } = Object(problem);
+    if (code !== "ERR_REQUIRE_ESM" && code !== "ERR_REQUIRE_ASYNC_MODULE") throw problem;
+  }
+  return import(pathToFileURL(file).href);
+}
+
+/**
+ * @param {string} name as dir/file.export; the file's name may have dots, the export parts.
+ * @returns {Promise<Function>}
+ */
+async function load(name) {
+  const parts = path.basename(name).split(".");
+  if (parts.length < 2) {
+    throw fault("Runtime.MalformedHandlerName", `Bad handler '${name}': expected file.export`);
+  }
+  const directory = path.resolve(String(env.LAMBDA_TASK_ROOT), path.dirname(name));
+  for (let length = parts.length - 1; length > 0; length--) {
+    const stem = path.join(directory, parts.slice(0, length).join("."));
+    const file = [".js", ".mjs", ".cjs", "/index.js"].map((end) => stem + end).find(fs.existsSync);
+    if (!file) continue;
+    const exported = await loadModule(file).catch((problem) => {
+      throw named(problem);
+    });
+    const handler = parts.slice(length).reduce((object, key) => object?.[key], exported);
+    if (typeof handler === "function") return handler;
+    throw fault("Runtime.HandlerNotFound", `${name} is undefined or not exported`);
+  }
+  throw fault("Runtime.ImportModuleError", `Error: Cannot find module '${parts[0]}'`);
+}
+
+/**
+ * A failure to load, under Lambda's name for it.
+ * @param {unknown} problem
+ */
+function named(problem) {
+  if (problem instanceof SyntaxError) {
+    const place = /^.*\/(.+:\d+)\n/.exec(String(problem.stack));
+    return fault("Runtime.UserCodeSyntaxError", `${problem}${place ? ` (${place[1]})` : ""}`);
+  }
+  return String(Object(problem).code).endsWith("MODULE_NOT_FOUND")
+    ? fault("Runtime.ImportModuleError", String(problem).split("\n")[0])
+    : problem;
+}
+
+let isCrashing = false;
+
+/**
+ * Says a last thing to the worker, and ends.
+ * @param {Connection} worker
+ * @param {string} request
+ */
+function crash(worker, request) {
+  isCrashing = true;
+  worker.socket.ref().write(request);
+  worker.answer().then(() => process.exit(1));
+}
+
+/** @param {unknown} problem */
+function onUncaught(problem) {
+  if (isCrashing) return;
+  if (onlyCall && !onlyCall.isOver) {
+    onlyCall.isOver = true;
+    crash(onlyCall.worker, onlyCall.failure(problem));
+  } else {
+    console.error(problem);
+    process.exit(1);
+  }
+}
+
+// Node would keep in memory what a full pipe does not take, and print it after the call.
+for (const output of [process.stdout, process.stderr]) Object(output)._handle?.setBlocking(true);
+
+for (const method of /** @type {const} */ (["log", "info", "debug", "warn", "error"])) {
+  const level = method === "log" ? "INFO" : method.toUpperCase();
+  console[method] = (...parts) => {
+    const id = onlyCall?.id ?? requestIds.getStore();
+    const text = util.format(...parts);
+    const lines = id && !onlyCall ? text.split("\n").join(`\n${id}\t`) : text;
+    process.stdout.write(`${new Date().toISOString()}\t${id}\t${level}\t${lines}\n`);
+  };
+}
+
+Object(globalThis).awslambda = {
+  /** @param {Function} handler */
+  streamifyResponse: (handler) => Object.assign(handler, { [STREAMS]: "response" }),
+  HttpResponseStream: {
+    /** @type {(stream: ResponseStream, metadata: object) => ResponseStream} */
+    from: (stream, metadata) => {
+      stream.setContentType("application/vnd.awslambda.http-integration-response");
+      stream.write(JSON.stringify(metadata) + "\0".repeat(8));
+      return stream;
+    },
+  },
+};
+
+process.on("beforeExit", () => onlyCall?.onIdle());
+process.on("uncaughtException", onUncaught);
+process.on("unhandledRejection", (reason) => {
+  const problem = fault("Runtime.UnhandledPromiseRejection", util.format("%s", reason).split("\n")[0]);
+  onUncaught(Object.assign(problem, { stack: Object(reason).stack ?? problem.stack }));
+});
+
+load(String(env._HANDLER)).then(
+  (handler) => {
+    for (let i = 0; i < CALLS_AT_ONCE; i++) serve(handler);
+  },
+  (problem) => crash(new Connection(), whole("init/error", report(problem))),
+);

@@ -1,0 +1,258 @@
+package io.berth.worker.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.CallAttributes;
+import io.berth.wire.ResultAttributes;
+import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.protocol.Peers;
+import io.berth.worker.protocol.RunInputs;
+import io.berth.worker.protocol.SandboxListener;
+import io.berth.worker.sandbox.ActiveSandbox;
+import io.berth.worker.sandbox.SandboxHost;
+import io.berth.worker.sandbox.StartProblem;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Assertions;
+
+/** Plays the worker's protocol to a {@link SandboxHost}, and keeps what that says. */
+final class HostDriver implements SandboxListener {
+    static final long LIMIT_NS = 120_000_000_000L;
+    static final CallAttributes TAIL =
+            CallAttributes.NONE.withRequestId("the-id").withLogTail(true);
+
+    final SandboxHost host;
+    private final List<String> log = new CopyOnWriteArrayList<>();
+    private final Semaphore news = new Semaphore(0);
+    private final Map<Long, Box> boxes = new HashMap<>();
+    private final Map<Long, Call> calls = new HashMap<>();
+    private long lastId;
+
+    HostDriver(final ActiveSandbox.Starter processes, final FunctionLogs logs) {
+        host =
+                new SandboxHost(
+                        SystemNanoClock.INSTANCE,
+                        Path.of(""),
+                        log::add,
+                        news::release,
+                        logs,
+                        processes);
+    }
+
+    Box start(final SandboxKind kind, final String code, final int slots) {
+        final Box box = new Box();
+        boxes.put(box.id, box);
+        host.startSandbox(
+                Peers.startCommand(box.id, 9, 3, LIMIT_NS, 0, 512, slots, kind, "probe:7", code));
+        return box;
+    }
+
+    void poll() {
+        host.poll(System.nanoTime(), this);
+    }
+
+    void await(final BooleanSupplier condition) {
+        final long endNs = System.nanoTime() + LIMIT_NS / 2;
+        for (poll(); !condition.getAsBoolean(); poll()) {
+            assertTrue(System.nanoTime() - endNs < 0, () -> "not in time: " + log);
+            Assertions.assertDoesNotThrow(() -> news.tryAcquire(10, TimeUnit.MILLISECONDS));
+            news.drainPermits();
+        }
+    }
+
+    static void assertHas(final String text, final String part) {
+        assertTrue(text.contains(part), () -> "no '" + part + "' in: " + text);
+    }
+
+    @Override
+    public void onSandboxStarted(final long nowNs, final long id) {
+        boxes.get(id).state = "started";
+    }
+
+    @Override
+    public void onSandboxStartFailed(final long nowNs, final long id) {
+        boxes.get(id).state = "failed";
+    }
+
+    @Override
+    public void onSandboxStopped(final long nowNs, final long id) {
+        boxes.get(id).state = "stopped";
+    }
+
+    @Override
+    public void onResultAttributes(
+            final long id, final int slot, final long token, final ResultAttributes attributes) {
+        calls.get(token).attributes = attributes;
+    }
+
+    @Override
+    public void onResultPart(
+            final long nowNs, final long id, final int slot, final long token, final byte[] part) {
+        final Call call = calls.get(token);
+        call.result.writeBytes(part);
+        if (call.isRead) {
+            host.resultTaken(id, slot, token, part.length);
+        }
+    }
+
+    @Override
+    public void onRunEnded(
+            final long nowNs,
+            final long id,
+            final int slot,
+            final long token,
+            final boolean returned,
+            final byte[] result) {
+        final Call call = calls.remove(token);
+        assertNotNull(call, "a run ends once");
+        call.isOver = true;
+        if (returned) {
+            call.result.writeBytes(result);
+        } else {
+            call.error = new String(result, UTF_8);
+        }
+    }
+
+    /** A sandbox. */
+    final class Box implements AutoCloseable {
+        final long id = ++lastId;
+        String state = "starting";
+
+        Box started() {
+            await(() -> !state.equals("starting"));
+            assertEquals("started", state, log::toString);
+            return this;
+        }
+
+        StartProblem problem() {
+            await(() -> !state.equals("starting"));
+            assertNotEquals("started", state);
+            final List<StartProblem> problems = new ArrayList<>();
+            host.startProblems(problems::add);
+            assertEquals(1, problems.size());
+            return problems.get(0);
+        }
+
+        /** With a JSON string as its event. */
+        Call call(final String word) {
+            return call(0, word, CallAttributes.NONE);
+        }
+
+        Call call(final int slot, final String word, final CallAttributes attributes) {
+            return send(slot, '"' + word + '"', attributes, LIMIT_NS);
+        }
+
+        Call send(final String payload) {
+            return send(0, payload, CallAttributes.NONE, LIMIT_NS);
+        }
+
+        Call send(
+                final int slot,
+                final String payload,
+                final CallAttributes attributes,
+                final long timeoutNs) {
+            final Call call = new Call(id, slot);
+            calls.put(call.token, call);
+            host.run(
+                    Peers.run(
+                            id,
+                            slot,
+                            call.token,
+                            call.token,
+                            timeoutNs,
+                            new UnsafeBuffer(new byte[0]),
+                            0,
+                            0),
+                    RunInputs.of(payload.getBytes(UTF_8), attributes));
+            return call;
+        }
+
+        void awaitStopped() {
+            await(() -> state.equals("stopped"));
+        }
+
+        @Override
+        public void close() {
+            host.stopSandbox(id);
+            awaitStopped();
+        }
+    }
+
+    /** A run. Its parts are not taken before somebody waits for its end. */
+    final class Call {
+        final long token = ++lastId;
+        final ByteArrayOutputStream result = new ByteArrayOutputStream();
+        ResultAttributes attributes = ResultAttributes.NONE;
+        boolean isOver;
+        private final long sandboxId;
+        private final int slot;
+        private boolean isRead;
+        private String error;
+
+        Call(final long sandboxId, final int slot) {
+            this.sandboxId = sandboxId;
+            this.slot = slot;
+        }
+
+        void interrupt() {
+            host.interrupt(sandboxId, slot, token);
+        }
+
+        private void awaitEnd() {
+            isRead = true;
+            host.resultTaken(sandboxId, slot, token, result.size());
+            await(() -> isOver);
+        }
+
+        String text() {
+            awaitEnd();
+            assertNull(error);
+            return result.toString(UTF_8);
+        }
+
+        /** The result, which is a JSON string. */
+        String word() {
+            return json(text()).textValue();
+        }
+
+        String error() {
+            awaitEnd();
+            assertNotNull(error, "it has returned");
+            return error;
+        }
+
+        /** Type and message of the error, which is JSON. */
+        String reason() {
+            final JsonNode body = json(error());
+            assertEquals(body.get("errorType").asText(), attributes.errorType());
+            return attributes.errorType() + ": " + body.get("errorMessage").asText();
+        }
+
+        String tail() {
+            awaitEnd();
+            return new String(attributes.logTail(), UTF_8);
+        }
+
+        private static JsonNode json(final String text) {
+            return Assertions.assertDoesNotThrow(() -> new ObjectMapper().readTree(text));
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package io.berth.worker.process;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.amazonaws.services.lambda.runtime.Context;
+import com.amazonaws.services.lambda.runtime.RequestStreamHandler;
+import io.berth.code.CodeSource;
+import io.berth.code.FunctionRuntime;
+import io.berth.code.Manifest;
+import io.berth.config.ProcessProperties;
+import io.berth.control.Sha256;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.worker.function.FunctionHandler;
+import io.berth.worker.function.InvocationContext;
+import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.process.HostDriver.Box;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** For tests of functions in real sandboxes, with code from a directory in place of nodes. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class RealProcesses implements CodeSource {
+    HostDriver driver;
+    Path directory;
+    private ProcessSettings settings;
+    private ProcessSandboxes processes;
+    private FunctionLogs logs;
+
+    /** The probe in each of the ways in which a function can run. */
+    enum Probe {
+        PYTHON,
+        NODE,
+        NODE_STREAMING,
+        NODE_CALLBACK,
+        JAVA,
+        ISOLATED,
+        IN_WORKER,
+        GO_LIKE
+    }
+
+    @BeforeAll
+    void open(@TempDir final Path temporary) throws IOException {
+        directory = temporary;
+        settings =
+                ProcessSettings.read(
+                        ProcessProperties.load(
+                                Files.createFile(directory.resolve("empty.properties"))),
+                        directory.resolve("sand boxes"));
+        processes = new ProcessSandboxes(settings, () -> this, line -> {});
+        logs = new FunctionLogs(directory);
+        driver = new HostDriver(processes, logs);
+    }
+
+    @AfterAll
+    void close() {
+        processes.close();
+        logs.close();
+    }
+
+    @Override
+    public byte[] get(final String tenant, final String digest) throws IOException {
+        return Files.readAllBytes(directory.resolve(digest));
+    }
+
+    @Override
+    public void download(final String tenant, final String digest, final Path file)
+            throws IOException {
+        Files.write(file, get(tenant, digest));
+    }
+
+    /** Waits until the log of the function has this text. */
+    void awaitLogged(final String text) {
+        final Path file = directory.resolve("probe_7-9.log");
+        driver.await(
+                () ->
+                        Files.exists(file)
+                                && assertDoesNotThrow(() -> Files.readString(file, ISO_8859_1))
+                                        .contains(text));
+    }
+
+    Box start(final Probe probe, final int slots) throws IOException {
+        final String java = JavaProbe.class.getName();
+        final Map<String, byte[]> files = new HashMap<>();
+        for (final Class<?> type :
+                List.of(
+                        JavaProbe.class,
+                        FunctionHandler.class,
+                        InvocationContext.class,
+                        RequestStreamHandler.class,
+                        Context.class)) {
+            final String name = type.getName().replace('.', '/') + ".class";
+            files.put(name, resource(name));
+        }
+        files.put("probe.py", resource("functions/probe.py"));
+        files.put("probe.cjs", resource("functions/probe.cjs"));
+        files.put("bootstrap", resource("functions/go_like.py"));
+        assumeTrue(
+                probe != Probe.GO_LIKE || Files.exists(Path.of("/usr/bin/python3")),
+                "python3 is not installed");
+        final Box box =
+                switch (probe) {
+                    case PYTHON -> start(FunctionRuntime.PYTHON, "probe.handler", files, slots);
+                    case NODE -> start(FunctionRuntime.NODE, "probe.handler", files, slots);
+                    case NODE_STREAMING ->
+                            start(FunctionRuntime.NODE, "probe.streaming", files, slots);
+                    case NODE_CALLBACK ->
+                            start(FunctionRuntime.NODE, "probe.callback", files, slots);
+                    case JAVA -> start(FunctionRuntime.JAVA, java, files, slots);
+                    case ISOLATED -> start(FunctionRuntime.HANDLER, java, files, slots);
+                    case GO_LIKE -> start(FunctionRuntime.PROVIDED, "", files, slots);
+                    case IN_WORKER ->
+                            driver.start(
+                                    SandboxKind.HANDLER,
+                                    directory.resolve(store(zip(files))) + "#" + java,
+                                    slots);
+                };
+        return box.started();
+    }
+
+    /** A function of one file. */
+    Box start(
+            final FunctionRuntime runtime,
+            final String handler,
+            final String file,
+            final String source)
+            throws IOException {
+        return start(runtime, handler, Map.of(file, source.getBytes(UTF_8)), 1);
+    }
+
+    Box start(
+            final FunctionRuntime runtime,
+            final String handler,
+            final Map<String, byte[]> files,
+            final int slots)
+            throws IOException {
+        assumeTrue(
+                runtime == FunctionRuntime.HANDLER || settings.programs().containsKey(runtime),
+                runtime.text() + " is not installed");
+        final byte[] zip = zip(files);
+        final Manifest manifest =
+                new Manifest(
+                        "shop",
+                        runtime,
+                        store(zip),
+                        zip.length,
+                        handler,
+                        Map.of("COLOUR", "grün", "AWS_LAMBDA_FUNCTION_NAME", "forged"),
+                        Map.of());
+        return driver.start(SandboxKind.PROCESS, "shop/" + store(manifest.toBytes()), slots);
+    }
+
+    private String store(final byte[] content) throws IOException {
+        return Files.write(directory.resolve(Sha256.of(content)), content).getFileName().toString();
+    }
+
+    private static byte[] zip(final Map<String, byte[]> files) throws IOException {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (final Map.Entry<String, byte[]> file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue());
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    static byte[] resource(final String name) throws IOException {
+        try (InputStream content = RealProcesses.class.getResourceAsStream("/" + name)) {
+            return content.readAllBytes();
+        }
+    }
+}

@@ -1,0 +1,364 @@
+package io.berth.worker.process;
+
+import static io.berth.worker.process.HostDriver.TAIL;
+import static io.berth.worker.process.HostDriver.assertHas;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.isolation.Guest;
+import io.berth.isolation.GuestEnd;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.ResultAttributes;
+import io.berth.worker.process.HostDriver.Box;
+import io.berth.worker.process.HostDriver.Call;
+import io.berth.worker.sandbox.ActiveSandbox;
+import io.berth.worker.sandbox.NoticeQueue;
+import io.berth.worker.sandbox.Run;
+import io.berth.worker.sandbox.RunLog;
+import io.berth.worker.sandbox.SandboxSpec;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The Runtime API byte by byte, with a guest and a clock that the test plays. */
+class RuntimeApiTest implements Guest, ActiveSandbox {
+    private static final String ROUTE = "/2018-06-01/runtime/";
+    private static final String NEXT = "GET " + ROUTE + "invocation/next HTTP/1.1\r\n\r\n";
+    private static final String RESPONSE = "invocation/the-id/response";
+    private static final String CHUNKED =
+            "POST " + ROUTE + RESPONSE + " HTTP/1.1\r\nTransfer-Encoding: chunked\r\n";
+
+    private final EmbeddedChannel loop = new EmbeddedChannel();
+    private final Semaphore longHeads = new Semaphore(1);
+    private final HostDriver driver = new HostDriver(this::launch, null);
+    private CompletableFuture<GuestEnd> end;
+    private RuntimeSession session;
+    private boolean isHandler;
+    private boolean isFrozen;
+    private Box box;
+    private EmbeddedChannel runtime;
+
+    @BeforeEach
+    void start() {
+        loop.freezeTime();
+        box = driver.start(SandboxKind.PROCESS, "", 1);
+        runtime = connect();
+    }
+
+    @Test
+    void shouldSendWhatPickyClientsNeedAndNoLineOfTheCallers() {
+        assertEquals("", ask(runtime, NEXT));
+        box.started().call(0, "event", TAIL.withRequestId("../x y").withTraceId("\0a\r\nEvil: ü"));
+        final String event = read(runtime);
+        assertTrue(
+                event.matches(
+                        """
+            HTTP/1.1 200 OK\r
+            Content-Type: application/json\r
+            Content-Length: 7\r
+            Lambda-Runtime-Aws-Request-Id: [0-9a-f-]{36}\r
+            Lambda-Runtime-Deadline-Ms: \\d{13}\r
+            Lambda-Runtime-Invoked-Function-Arn: arn:aws:lambda:us-east-1:0{12}:function:probe:7\r
+            Berth-Invocation-Id: 2\r
+            Lambda-Runtime-Trace-Id: a  Evil: .u00fc\r
+            \r
+            "event\""""),
+                event);
+    }
+
+    @Test
+    void shouldRefuseWhatIsOutOfOrderAndEndACallWithTheNextRequest() {
+        final Call call = deliver();
+        assertHas(ask(runtime, post("invocation/other/response", "", "1")), " 400 ");
+        assertHas(ask(runtime, post("init/error", "", "{}")), " 403 ");
+        assertHas(ask(runtime, post("invocation/response", "", "")), " 404 ");
+        assertTrue(
+                ask(runtime, post(RESPONSE, "Expect: 100-continue\r\n", "2"))
+                        .matches("(?s).* 100 .* 202 .*\\{\"status\":\"OK\"}"));
+        assertHas(ask(runtime, post(RESPONSE, "", "3")), "InvalidStateTransition");
+        assertFalse(call.isOver);
+        ask(runtime, NEXT);
+        assertEquals("2", call.text());
+        assertHas(ask(connect(), post(RESPONSE, "", "4")), "InvalidRequestID");
+    }
+
+    @Test
+    void shouldAnswerForARuntimeThatWorksOnAndFreezeItOnlyWhenItIsDone() {
+        final Call call = deliver();
+        pass(5_000);
+        ask(runtime, post(RESPONSE, "", "1"));
+        pass(100);
+        assertEquals("1", call.text());
+        pass(5_000);
+        assertFalse(isFrozen);
+        ask(runtime, NEXT);
+        pass(100);
+        assertTrue(isFrozen);
+        assertEquals(-1, loop.runScheduledPendingTasks(), "a frozen sandbox has no timer");
+        box.call("again");
+        assertFalse(isFrozen);
+        assertHas(read(runtime), "again");
+    }
+
+    @Test
+    void shouldNeverTakeHalfAResponseForAResult() {
+        final Call call = deliver();
+        ask(runtime, CHUNKED + "\r\n4\r\nhalf\r\n");
+        runtime.close();
+        pass(2_000);
+        assertHas(call.reason(), "Runtime.TruncatedResponse");
+    }
+
+    @Test
+    void shouldExplainACutResponseByTheEndOfItsProcess() {
+        final Call call = deliver();
+        ask(runtime, post(RESPONSE, "", "whole").replace("whole", "w"));
+        runtime.close();
+        end.complete(new GuestEnd(GuestEnd.Cause.OUT_OF_MEMORY, 9));
+        pass(0);
+        assertHas(call.reason(), "Runtime.OutOfMemory: RequestId: the-id");
+    }
+
+    @Test
+    void shouldRefuseChunksThatAddUpToTooMuch() {
+        final Call call = deliver();
+        assertHas(
+                ask(
+                        runtime,
+                        CHUNKED
+                                + "\r\n"
+                                + ("100000\r\n" + "x".repeat(1 << 20) + "\r\n").repeat(7)
+                                + "0\r\n\r\n"),
+                " 413 ");
+        ask(runtime, NEXT);
+        assertHas(call.reason(), ResultAttributes.TOO_LARGE);
+    }
+
+    @Test
+    void shouldTakeAHugeErrorButFewAtATime() {
+        final Call call = deliver();
+        final String request =
+                post(
+                        "invocation/the-id/error",
+                        "Cause: " + "x".repeat(1 << 20) + "\r\n",
+                        "{\"errorType\":\"Big\",\"errorMessage\":\"" + "y".repeat(1 << 20) + "\"}");
+        final EmbeddedChannel second = connect();
+        ask(runtime, request.substring(0, 100_000));
+        ask(second, request.substring(0, 100_000));
+        assertFalse(second.isOpen());
+        assertHas(ask(runtime, request.substring(100_000)), " 202 ");
+        assertEquals(1, longHeads.availablePermits());
+        ask(connect(), NEXT);
+        assertTrue(call.reason().startsWith("Big: ") && call.error().length() < 5_000);
+    }
+
+    @Test
+    void shouldKeepACallForARuntimeWhoseConnectionWasClosed() {
+        ask(runtime, NEXT);
+        runtime.close();
+        box.started().call("kept");
+        assertHas(ask(connect(), NEXT), "kept");
+    }
+
+    @Test
+    void shouldNotDeliverWhatIsPastItsTimeLimit() {
+        ask(runtime, NEXT);
+        final Call call = box.started().send(0, "1", TAIL, 0);
+        assertEquals("", read(runtime));
+        call.interrupt();
+        pass(0);
+        assertEquals(
+                "Sandbox.Timedout: RequestId: the-id Error: Task timed out after 120.00 seconds",
+                call.reason());
+    }
+
+    @Test
+    void shouldSayThatAStartWasTooSlow() {
+        pass(10_000);
+        stop();
+        pass(0);
+        assertHas(box.problem().text(), "had not asked for a call 10 s after its start");
+    }
+
+    @Test
+    void shouldGiveAHandlerTimeToCloseButNotForEver() {
+        isHandler = true;
+        start();
+        ask(runtime, NEXT);
+        stop();
+        pass(400);
+        assertFalse(runtime.isOpen() || end.isDone());
+        pass(200);
+        assertEquals("stopped", box.state);
+    }
+
+    @Test
+    void shouldLetExtensionsIn() {
+        assertHas(
+                ask(runtime, "POST /2020-01-01/extension/register HTTP/1.1\r\n\r\n"),
+                "Lambda-Extension-Identifier: ");
+        assertHas(ask(runtime, "PUT /2022-07-01/telemetry HTTP/1.1\r\n\r\n"), " 200 ");
+        assertEquals("", ask(runtime, "GET /2020-01-01/extension/event/next HTTP/1.1\r\n\r\n"));
+        assertEquals("starting", box.state);
+    }
+
+    @Test
+    void shouldBoundConnectionsAndEndARuntimeThatAsksWithoutEnd() {
+        final Call call = deliver();
+        assertEquals(
+                17,
+                Stream.generate(this::connect).limit(30).filter(EmbeddedChannel::isOpen).count());
+        for (int i = 0; i < 2_000 && runtime.isOpen(); i++) {
+            ask(runtime, "GET / HTTP/1.1\r\n\r\n");
+        }
+        pass(0);
+        assertHas(call.reason(), "Runtime.TooManyRequests");
+    }
+
+    @Test
+    void shouldEndEachCallOnceWhateverARuntimeSends() {
+        final List<String> pieces =
+                List.of(
+                        NEXT,
+                        post(RESPONSE, "", "1"),
+                        post(
+                                "invocation/the-id/error",
+                                "",
+                                "{\"errorType\":[{}],\"errorMessage\":\"m\"}"),
+                        post("init/error", "", ""),
+                        CHUNKED + "Lambda-Runtime-Function-Response-Mode: streaming\r\n\r\n",
+                        "2\r\nab\r\n",
+                        "0\r\n\r\n",
+                        "0\r\nLambda-Runtime-Function-Error-Body: e30=\r\n\r\n");
+        for (int seed = 0; seed < 500; seed++) {
+            final Random random = new Random(seed);
+            start();
+            final Call call = deliver();
+            for (int step = 0; step < 8; step++) {
+                final StringBuilder piece =
+                        new StringBuilder(pieces.get(random.nextInt(pieces.size())));
+                if (random.nextInt(4) == 0) {
+                    piece.setCharAt(random.nextInt(piece.length()), (char) random.nextInt(256));
+                }
+                runtime = runtime.isOpen() && random.nextInt(5) > 0 ? runtime : connect();
+                ask(runtime, piece.toString());
+                pass(random.nextInt(300));
+            }
+            stop();
+            pass(0);
+            assertTrue(call.isOver && box.state.equals("stopped"), "seed " + seed);
+        }
+    }
+
+    private Call deliver() {
+        ask(runtime, NEXT);
+        final Call call = box.started().call(0, "event", TAIL);
+        assertHas(read(runtime), "the-id");
+        return call;
+    }
+
+    private static String post(final String route, final String headers, final String body) {
+        return "POST "
+                + ROUTE
+                + route
+                + " HTTP/1.1\r\n"
+                + headers
+                + "Content-Length: "
+                + body.length()
+                + "\r\n\r\n"
+                + body;
+    }
+
+    private EmbeddedChannel connect() {
+        final EmbeddedChannel channel = new EmbeddedChannel();
+        RuntimeConnection.serve(session, channel, longHeads);
+        return channel;
+    }
+
+    private String ask(final EmbeddedChannel channel, final String request) {
+        channel.writeInbound(Unpooled.copiedBuffer(request, ISO_8859_1));
+        driver.poll();
+        return read(channel);
+    }
+
+    private static String read(final EmbeddedChannel channel) {
+        final StringBuilder answer = new StringBuilder();
+        for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
+            answer.append(part.toString(ISO_8859_1));
+            part.release();
+        }
+        return answer.toString();
+    }
+
+    private void pass(final long ms) {
+        loop.advanceTimeBy(ms, TimeUnit.MILLISECONDS);
+        loop.runScheduledPendingTasks();
+        loop.runPendingTasks();
+        loop.checkException();
+        driver.poll();
+    }
+
+    private ActiveSandbox launch(
+            final SandboxSpec spec, final NoticeQueue notices, final RunLog log) {
+        end = new CompletableFuture<>();
+        session = new RuntimeSession(spec, isHandler, notices, log, loop.eventLoop());
+        session.launched(this);
+        return this;
+    }
+
+    @Override
+    public void run(final Run run) {
+        session.run(run);
+    }
+
+    @Override
+    public void interrupt(final Run run) {
+        session.interrupt(run);
+    }
+
+    @Override
+    public void stop() {
+        session.stop();
+    }
+
+    @Override
+    public InputStream output() {
+        return InputStream.nullInputStream();
+    }
+
+    @Override
+    public CompletableFuture<GuestEnd> end() {
+        return end;
+    }
+
+    @Override
+    public void kill() {
+        end.complete(new GuestEnd(GuestEnd.Cause.KILLED, 9));
+    }
+
+    @Override
+    public void freeze() {
+        isFrozen = true;
+    }
+
+    @Override
+    public void thaw() {
+        isFrozen = false;
+    }
+
+    @Override
+    public long peakMemoryBytes() {
+        return 0;
+    }
+}
