@@ -63,8 +63,13 @@ public final class ClusterStarter {
         startFrontEnds();
         if (!cluster.workers().isEmpty()) {
             progress.accept(missing(cluster.workers(), "workers"));
-            cluster.startWorkers();
             try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
+                // At feature level 1 the released version must still read their settings.
+                if (!cluster.frontEnds().processes().isEmpty()
+                        && cell.status().bookings() != null) {
+                    cluster.frontEnds().tellWorkers();
+                }
+                cluster.startWorkers();
                 awaitWorkers(cell, held.plus(WORKER_LIMIT));
             }
             progress.accept("all workers are registered");
