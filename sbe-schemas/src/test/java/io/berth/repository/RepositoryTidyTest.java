@@ -24,7 +24,8 @@ class RepositoryTidyTest {
     /** Made by others and kept as they are. */
     private static final Set<String> FOREIGN = Set.of("mvnw", "mvnw.cmd", "LICENSE");
 
-    private static final Set<String> NOT_TRACKED = Set.of(".git", ".berth", "target");
+    private static final Set<String> NOT_TRACKED =
+            Set.of(".git", ".berth", "target", "node_modules");
     private static final Pattern BINARY = Pattern.compile(".*\\.(gz|zip|jar|png|hlog)");
 
     private record Rule(String complaint, Pattern pattern) {}
