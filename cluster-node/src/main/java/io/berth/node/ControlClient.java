@@ -1,6 +1,7 @@
 package io.berth.node;
 
 import io.berth.control.ControlChannel;
+import io.berth.control.ControlJson;
 import io.berth.control.Fields;
 import io.berth.placement.CellOverview;
 import io.berth.wire.Identity;
@@ -37,7 +38,7 @@ public final class ControlClient implements NodeControl {
     /** The cell as this node has it. */
     public CellOverview overview() throws IOException {
         try (InputStream in = channel.open("/overview", null, REPORT_MS)) {
-            return OverviewJson.read(in);
+            return ControlJson.read(in.readNBytes(ControlJson.MOST_BYTES), CellOverview.class);
         }
     }
 

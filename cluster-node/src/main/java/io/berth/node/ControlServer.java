@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.ServiceWindow;
 import io.berth.control.ControlException;
 import io.berth.control.ControlGate;
+import io.berth.control.ControlJson;
 import io.berth.control.Fields;
 import io.berth.metrics.HttpServers;
 import io.berth.placement.CellOverview;
@@ -217,7 +218,7 @@ final class ControlServer implements AutoCloseable {
         if (overview == null) {
             throw new IOException("its service had no time");
         }
-        final byte[] json = OverviewJson.write(overview);
+        final byte[] json = ControlJson.write(overview);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, json.length);
         exchange.getResponseBody().write(json);

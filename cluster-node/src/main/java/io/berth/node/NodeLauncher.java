@@ -2,6 +2,7 @@ package io.berth.node;
 
 import io.berth.cluster.Failures;
 import io.berth.config.ProcessLog;
+import io.berth.logs.LogQuery;
 import io.berth.metrics.MetricsServer;
 import io.berth.transport.DriverSetup;
 import java.io.PrintStream;
@@ -173,6 +174,8 @@ public final class NodeLauncher {
         final BerthNode node = BerthNode.launch(context);
         try {
             control.serveCode(node.codeKeeper());
+            control.route(LogQuery.PATH, new CellLogsRoute(context.window()));
+            control.route(TenantRoute.PATH, new TenantRoute(configuration, context.window()));
             control.admitBy(context.access());
             monitor.watch(context.window());
             control.watch(context.window());

@@ -83,6 +83,11 @@ public final class CallJournal {
         return new CellDirectory(core);
     }
 
+    /** Also of one that the cell does not know. */
+    public TenantView tenant(final String name) {
+        return new TenantView(core, tallies, name);
+    }
+
     /**
      * @return its note if there is one; notes hold until the next entry.
      */
@@ -329,9 +334,10 @@ public final class CallJournal {
                 totals.placements[note.kind.ordinal()]++;
                 totals.waits.add(1, note.placedNs - note.arrivedNs);
                 final Tally tally =
-                        note.kind == PlacementKind.COLD ? tallies.find(note.functionId) : null;
+                        note.kind != PlacementKind.WARM ? tallies.find(note.functionId) : null;
                 if (tally != null) {
-                    tally.cold++;
+                    tally.cold += note.kind == PlacementKind.COLD ? 1 : 0;
+                    tally.waitNs += note.placedNs - note.arrivedNs;
                 }
             }
         }
@@ -402,6 +408,7 @@ public final class CallJournal {
                 if (tally != null) {
                     tally.runs += runs;
                     tally.runNs += sumNs;
+                    tally.runBuckets[CallTotals.Durations.bucketOf(sumNs / runs)] += runs;
                 }
             }
         }

@@ -13,13 +13,16 @@ final class CallTotals {
 
         /** So many that took so long together; each counts as their mean. */
         void add(final long count, final long sumNs) {
-            final long meanNs = sumNs / count;
+            counts[bucketOf(sumNs / count)] += count;
+            sumUs += sumNs / 1_000;
+        }
+
+        static int bucketOf(final long ns) {
             int bucket = 0;
-            while (meanNs > CellOverview.Latency.boundNs(bucket)) {
+            while (ns > CellOverview.Latency.boundNs(bucket)) {
                 bucket++;
             }
-            counts[bucket] += count;
-            sumUs += sumNs / 1_000;
+            return bucket;
         }
 
         CellOverview.Latency copy() {

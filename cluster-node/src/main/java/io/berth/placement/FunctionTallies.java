@@ -21,10 +21,12 @@ final class FunctionTallies {
         /** Its own, so that a flood of refusals of another function leaves them. */
         final NoteRing refusals = new NoteRing(REFUSALS);
 
+        final long[] runBuckets = new long[CellOverview.Latency.BUCKETS];
         long functionId;
         long calledNs;
         long runs;
         long runNs;
+        long waitNs;
         long cold;
         long refused;
         StopCause stopCause = StopCause.NONE;
@@ -68,7 +70,8 @@ final class FunctionTallies {
         byId.remove(tally.functionId);
         byId.put(functionId, tally);
         tally.functionId = functionId;
-        tally.runs = tally.runNs = tally.cold = tally.refused = 0;
+        tally.runs = tally.runNs = tally.waitNs = tally.cold = tally.refused = 0;
+        Arrays.fill(tally.runBuckets, 0);
         tally.stopCause = StopCause.NONE;
         tally.stoppedNs = CallNote.NEVER;
         return tally;

@@ -3,17 +3,13 @@ package io.berth.control;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import io.berth.wire.AccessList;
+import io.berth.wire.Challenges;
 import io.berth.wire.Grant;
 import io.berth.wire.PublicKey;
 import io.berth.wire.Refusal;
-import io.berth.wire.SessionCredentials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Finds out who asks a control service. Where the cell requires keys, each request is signed
@@ -36,13 +32,7 @@ public final class ControlGate {
     /** Header of a request with a body: its digest, which is signed in its place. */
     static final String BODY = "Berth-Body";
 
-    private static final int MOST_OPEN = 4_096;
-    private static final long VALID_NS = TimeUnit.SECONDS.toNanos(30);
-
-    private final SecureRandom random = new SecureRandom();
-
-    /** Deadlines by challenge, the oldest first. */
-    private final Map<String, Long> open = new LinkedHashMap<>();
+    private final Challenges challenges = new Challenges();
 
     /**
      * What is signed.
@@ -104,8 +94,8 @@ public final class ControlGate {
             throws ControlException {
         final Headers headers = exchange.getRequestHeaders();
         final String challenge = headers.getFirst(CHALLENGE);
-        exchange.getResponseHeaders().set(CHALLENGE, issue());
-        if (!headers.containsKey(SIGNATURE) || !redeem(challenge)) {
+        exchange.getResponseHeaders().set(CHALLENGE, challenges.issue());
+        if (!headers.containsKey(SIGNATURE) || !challenges.redeem(challenge)) {
             throw refused("a new challenge has to be signed");
         }
         if (!key.hasSigned(
@@ -118,21 +108,5 @@ public final class ControlGate {
 
     private static ControlException refused(final String reason) {
         return new ControlException(ControlException.REFUSED, reason);
-    }
-
-    private synchronized String issue() {
-        if (open.size() == MOST_OPEN) {
-            open.remove(open.keySet().iterator().next());
-        }
-        final byte[] nonce = new byte[SessionCredentials.NONCE_LENGTH];
-        random.nextBytes(nonce);
-        final String challenge = HexFormat.of().formatHex(nonce);
-        open.put(challenge, System.nanoTime() + VALID_NS);
-        return challenge;
-    }
-
-    private synchronized boolean redeem(final String challenge) {
-        final Long deadlineNs = open.remove(challenge);
-        return deadlineNs != null && System.nanoTime() - deadlineNs < 0;
     }
 }

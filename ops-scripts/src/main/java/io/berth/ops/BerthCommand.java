@@ -13,6 +13,7 @@ import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.InvocationsCommand;
 import io.berth.ops.command.InvokeCommand;
 import io.berth.ops.command.KeysCommand;
+import io.berth.ops.command.LogsCommand;
 import io.berth.ops.command.NodeCommand;
 import io.berth.ops.command.PolicyCommand;
 import io.berth.ops.command.RunCommand;
@@ -61,6 +62,7 @@ import picocli.CommandLine.ParameterException;
     KeysCommand.class,
     InvocationsCommand.class,
     InvokeCommand.class,
+    LogsCommand.class,
     ExplainCommand.class,
     TopCommand.class,
     NodeCommand.class,
@@ -84,6 +86,7 @@ public final class BerthCommand {
                     "keys",
                     "invocations",
                     "invoke",
+                    "logs",
                     "explain",
                     "top",
                     "node",

@@ -21,6 +21,12 @@ public record LogQuery(
     /** At nodes and at workers. */
     public static final String PATH = "/logs";
 
+    /** How long a node may take. */
+    public static final int LIMIT_MS = 20_000;
+
+    /** Logs have no more of a request id. */
+    public static final int MOST_ID_LENGTH = 128;
+
     /** Asks for all that came since a page. */
     public LogQuery after(final LogPage page) {
         return new LogQuery(tenant, function, call, afterMs, page.cursor(), NewestLines.MOST_LINES);

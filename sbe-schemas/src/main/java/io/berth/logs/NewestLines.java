@@ -11,9 +11,6 @@ public final class NewestLines {
     /** Of the texts of one answer. */
     public static final int MOST_CHARS = 1 << 20;
 
-    /** Of one answer as JSON, in which a character takes up to six. */
-    public static final int MOST_JSON_BYTES = 12 << 20;
-
     private final List<LogLine> lines = new ArrayList<>();
     private final int most;
     private boolean isCut;

@@ -6,9 +6,10 @@ import java.util.Map;
 /**
  * A {@link LogQuery} as a node passes it on. Workers know no tenants: ids tell functions apart.
  *
- * @param functions ids by name.
+ * @param versions ids by the number of the published version; 0 is the function itself.
  */
-public record WorkerLogQuery(Map<String, Long> functions, String call, long afterMs, int lines) {
+public record WorkerLogQuery(
+        String function, Map<Integer, Long> versions, String call, long afterMs, int lines) {
     /**
      * One worker's part of a {@link LogPage}.
      *

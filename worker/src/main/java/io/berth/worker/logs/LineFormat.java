@@ -2,6 +2,7 @@ package io.berth.worker.logs;
 
 import io.berth.config.ProcessLog;
 import io.berth.logs.LogLine;
+import io.berth.logs.LogQuery;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -17,7 +18,6 @@ public final class LineFormat {
     static final byte[] NO_CALL = {' '};
 
     private static final int TIME_LENGTH = "2026-03-01T09:05:07.042Z".length();
-    private static final int MOST_ID_LENGTH = 128;
 
     // Neighbouring lines mostly have the same time.
     private String time = ProcessLog.time(Instant.EPOCH);
@@ -35,7 +35,7 @@ public final class LineFormat {
     static byte[] label(final LoggedCall call) {
         final StringBuilder label = new StringBuilder("\t").append(call.placedId()).append('\t');
         final String id = call.requestId();
-        for (int i = 0; i < Math.min(id.length(), MOST_ID_LENGTH); i++) {
+        for (int i = 0; i < Math.min(id.length(), LogQuery.MOST_ID_LENGTH); i++) {
             label.append(Character.isISOControl(id.charAt(i)) ? '?' : id.charAt(i));
         }
         return label.append('\t').toString().getBytes(StandardCharsets.UTF_8);

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.CloseHelper;
 
 /** Answers one query. It reads files from their end, and no further than it must. */
@@ -30,10 +31,16 @@ public final class LogSearch {
             final FunctionLogs logs, final String worker, final WorkerLogQuery query)
             throws IOException {
         logs.requireDirectory();
-        query.functions().forEach(logs::tellLeftOut);
+        final Map<String, Long> functions = new TreeMap<>();
+        query.versions()
+                .forEach(
+                        (number, id) ->
+                                functions.put(
+                                        query.function() + (number == 0 ? "" : ":" + number), id));
+        functions.forEach(logs::tellLeftOut);
         final LogSearch search = new LogSearch(logs, worker, query);
         final NewestLines newest = new NewestLines(query.lines());
-        for (final Map.Entry<String, Long> function : query.functions().entrySet()) {
+        for (final Map.Entry<String, Long> function : functions.entrySet()) {
             final List<LinesBackwards> files = logs.read(function.getKey(), function.getValue());
             try {
                 newest.add(List.copyOf(search.find(function.getKey(), files)), false);

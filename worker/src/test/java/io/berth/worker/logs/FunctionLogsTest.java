@@ -233,7 +233,7 @@ class FunctionLogsTest {
 
     private Answer find(final String call, final long afterMs, final int lines) throws IOException {
         return LogSearch.answer(
-                logs, "w", new WorkerLogQuery(Map.of("f", 1L), call, afterMs, lines));
+                logs, "w", new WorkerLogQuery("f", Map.of(0, 1L), call, afterMs, lines));
     }
 
     private static List<String> texts(final Answer answer) {

@@ -1,0 +1,47 @@
+package io.berth.control;
+
+import io.berth.wire.Identity;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.Supplier;
+
+/** Asks the nodes of a cell in turn, first the one that answered last. Any thread. */
+public final class AnyNode {
+    private final List<ControlChannel> nodes;
+    private volatile int first;
+
+    /** As {@link ControlChannel#to}. */
+    public AnyNode(final String ingress, final Supplier<Identity> key) {
+        nodes = ControlChannel.to(ingress, key);
+    }
+
+    /**
+     * As {@link ControlChannel#open}, for an answer in JSON.
+     *
+     * @throws ControlException where the key may not, or no node that answered knows the thing.
+     */
+    public byte[] ask(final String request, final byte[] body, final int limitMs)
+            throws IOException {
+        final StringJoiner reasons = new StringJoiner("; ");
+        final int start = first;
+        IOException no = null;
+        for (int i = 0; i < nodes.size(); i++) {
+            final int node = (start + i) % nodes.size();
+            try (InputStream in = nodes.get(node).open(request, body, limitMs)) {
+                final byte[] answer = in.readNBytes(ControlJson.MOST_BYTES);
+                first = node;
+                return answer;
+            } catch (final IOException problem) {
+                // The next node is asked all the same: this one may lag.
+                if (ControlException.is(problem, ControlException.REFUSED)
+                        || ControlException.is(problem, ControlException.NOT_FOUND)) {
+                    no = problem;
+                }
+                reasons.add(nodes.get(node).address() + ": " + problem.getMessage());
+            }
+        }
+        throw no == null ? new IOException(reasons.toString()) : no;
+    }
+}

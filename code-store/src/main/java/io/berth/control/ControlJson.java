@@ -1,0 +1,41 @@
+package io.berth.control;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+
+/**
+ * Records on their way to and from a control service. What is read has no null in it. A class of
+ * its own, so that a process loads the library only when it is asked.
+ */
+public final class ControlJson {
+    /** Of one answer: a page of logs, in which a character may take six. */
+    public static final int MOST_BYTES = 12 << 20;
+
+    private static final ObjectMapper JSON =
+            new ObjectMapper()
+                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                    .setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
+
+    private ControlJson() {}
+
+    public static byte[] write(final Object value) throws IOException {
+        return JSON.writeValueAsBytes(value);
+    }
+
+    public static <T> T read(final byte[] json, final Class<T> type) throws IOException {
+        try {
+            final T value = JSON.readValue(json, type);
+            if (value == null) {
+                throw new IOException("it has sent nothing");
+            }
+            return value;
+        } catch (final JsonProcessingException ex) {
+            throw new IOException("what was sent can't be read: " + ex.getOriginalMessage(), ex);
+        }
+    }
+}

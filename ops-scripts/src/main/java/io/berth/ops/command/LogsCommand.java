@@ -1,0 +1,190 @@
+package io.berth.ops.command;
+
+import io.berth.client.transport.KeyFinder;
+import io.berth.control.AnyNode;
+import io.berth.control.ControlException;
+import io.berth.control.ControlJson;
+import io.berth.logs.LogPage;
+import io.berth.logs.LogQuery;
+import io.berth.logs.NewestLines;
+import io.berth.ops.Await;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.UserError;
+import io.berth.ops.logs.LogPrinter;
+import io.berth.wire.Qualifier;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code berth logs}. */
+@Command(
+        name = "logs",
+        description = {
+            "Shows what a function has printed, on all workers and in all versions.",
+            "A line has time, worker, version, request id and text. It needs the key of an owner or an operator. Exits with 1 where a worker did not answer."
+        })
+public final class LogsCommand extends ReportingCommand {
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final int USUAL_LINES = 200;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "FUNCTION",
+            description = "NAME or TENANT/NAME; with :VERSION or :ALIAS only that.")
+    private String function;
+
+    @Option(
+            names = "--tenant",
+            paramLabel = "TENANT",
+            description = "Account that owns the function (default: default).")
+    private String tenant;
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "Go on with new lines until Ctrl-C, also when nodes or workers die.")
+    private boolean follow;
+
+    @Option(
+            names = "--invocation",
+            paramLabel = "ID",
+            description =
+                    "Only the lines of one call: its id as 'berth invoke' shows it, or its request id.")
+    private String call;
+
+    @Option(
+            names = "--since",
+            paramLabel = "DURATION",
+            description = "Only lines that are younger, such as 10m.")
+    private Duration since;
+
+    @Option(
+            names = {"-n", "--lines"},
+            paramLabel = "N",
+            description =
+                    "The last N lines, 0 to 10000 (default: 200; with --since or --invocation 10000).")
+    private Integer lines;
+
+    @Option(names = "--text", description = "Only the text of each line.")
+    private boolean isTextOnly;
+
+    @Mixin private ConnectOptions connection;
+
+    private AnyNode nodes;
+    private LogPrinter printer;
+
+    @Override
+    protected void execute() {
+        final LogQuery query = query();
+        final String ingress = connection.ingress();
+        try {
+            KeyFinder.find(ingress);
+        } catch (final IllegalArgumentException noKey) {
+            throw new UserError(noKey.getMessage(), noKey);
+        }
+        nodes = new AnyNode(ingress, () -> KeyFinder.find(ingress));
+        printer = new LogPrinter(output, isTextOnly);
+        final LogPage page = first(query);
+        if (page.cut() && (lines == null || page.lines().size() < lines)) {
+            printer.remark("older lines are left out; --lines shows up to 10000, or 1 MB");
+        }
+        printer.print(page);
+        writeJson(
+                Map.of("lines", page.lines(), "cut", page.cut(), "unanswered", page.unanswered()));
+        if (follow) {
+            follow(query.after(page));
+        } else if (!page.unanswered().isEmpty()) {
+            throw new CheckFailed("lines may be missing: not all workers have answered");
+        } else if (page.lines().isEmpty() && !page.cut()) {
+            printer.remark(
+                    "no worker has "
+                            + (isNarrowed() ? "such " : "")
+                            + "lines of "
+                            + tenant
+                            + "/"
+                            + function);
+        }
+    }
+
+    private boolean isNarrowed() {
+        return since != null || call != null;
+    }
+
+    private LogQuery query() {
+        if (tenant == null) {
+            final String[] parts = function.strip().split("/", 2);
+            tenant = parts.length == 1 ? "default" : parts[0];
+            function = parts[parts.length - 1];
+        }
+        Names.check("TENANT", tenant);
+        if (!Qualifier.isPossibleFunction(function)) {
+            Names.check("FUNCTION", function);
+        }
+        final int usual = isNarrowed() ? NewestLines.MOST_LINES : USUAL_LINES;
+        final int most = lines == null ? usual : lines;
+        Checks.check(most >= 0 && most <= NewestLines.MOST_LINES, "--lines is 0 to 10000");
+        final String id = call == null ? "" : call.strip().replace("\"", "");
+        Checks.check(
+                call == null || !id.isEmpty() && id.length() <= LogQuery.MOST_ID_LENGTH,
+                "--invocation is an id of 1 to 128 characters");
+        final long afterMs = since == null ? 0 : System.currentTimeMillis() - since.toMillis();
+        return new LogQuery(tenant, function, id, afterMs, Map.of(), most);
+    }
+
+    private LogPage first(final LogQuery query) {
+        final long deadlineNs = System.nanoTime() + connection.timeout().toNanos();
+        while (true) {
+            try {
+                return ask(query);
+            } catch (final IOException problem) {
+                if (System.nanoTime() - deadlineNs > 0 || !pause()) {
+                    throw new CheckFailed(
+                            "no node answers over TCP (those of version 0.1 do not): "
+                                    + problem.getMessage());
+                }
+            }
+        }
+    }
+
+    private void follow(final LogQuery from) {
+        LogQuery query = from;
+        boolean isCutOff = false;
+        while (pause()) {
+            try {
+                final LogPage page = ask(query);
+                if (page.cut()) {
+                    printer.remark("lines are left out here: they came too fast");
+                }
+                printer.print(page);
+                query = query.after(page);
+                isCutOff = false;
+            } catch (final IOException problem) {
+                if (!isCutOff) {
+                    printer.remark("waits for a node: " + problem.getMessage());
+                }
+                isCutOff = true;
+            }
+        }
+    }
+
+    /** Whether to go on: a reader such as {@code head} may have had enough. */
+    private boolean pause() {
+        return !Await.until(
+                INTERVAL,
+                INTERVAL,
+                () -> out.checkError() || Thread.currentThread().isInterrupted());
+    }
+
+    private LogPage ask(final LogQuery query) throws IOException {
+        try {
+            return ControlJson.read(
+                    nodes.ask(LogQuery.PATH, ControlJson.write(query), LogQuery.LIMIT_MS),
+                    LogPage.class);
+        } catch (final ControlException no) {
+            throw new CheckFailed(no.getMessage());
+        }
+    }
+}

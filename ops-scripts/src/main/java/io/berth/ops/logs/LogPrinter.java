@@ -1,0 +1,55 @@
+package io.berth.ops.logs;
+
+import io.berth.config.ProcessLog;
+import io.berth.logs.LogLine;
+import io.berth.logs.LogPage;
+import io.berth.ops.Output;
+import io.berth.ops.output.PlainText;
+import java.time.Instant;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Prints pages of logs: the lines as results, and apart from them which workers are missing. */
+public final class LogPrinter {
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
+
+    private final Output output;
+    private final boolean isTextOnly;
+    private Set<String> missing = Set.of();
+
+    public LogPrinter(final Output output, final boolean isTextOnly) {
+        this.output = output;
+        this.isTextOnly = isTextOnly;
+    }
+
+    /** A worker is named when it begins to be missing. */
+    public void print(final LogPage page) {
+        page.lines().forEach(line -> output.out().println(PlainText.printable(format(line))));
+        page.unanswered()
+                .forEach(
+                        (worker, reason) -> {
+                            if (!missing.contains(worker)) {
+                                remark("worker " + worker + " did not answer: " + reason);
+                            }
+                        });
+        missing = page.unanswered().keySet();
+    }
+
+    /** What is no line of the function. */
+    public void remark(final String text) {
+        output.err().println("berth: " + PlainText.printable(text));
+    }
+
+    private String format(final LogLine line) {
+        final String text = COLOUR.matcher(line.text()).replaceAll("").replace("\t", "    ");
+        return isTextOnly
+                ? text
+                : String.join(
+                        " ",
+                        ProcessLog.time(Instant.ofEpochMilli(line.timeMs())),
+                        line.worker(),
+                        line.function(),
+                        line.requestId().isEmpty() ? "-" : line.requestId(),
+                        text);
+    }
+}

@@ -1,0 +1,2 @@
+/** The logs of functions on a terminal. */
+package io.berth.ops.logs;
