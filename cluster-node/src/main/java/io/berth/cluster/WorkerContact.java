@@ -2,10 +2,21 @@ package io.berth.cluster;
 
 import io.berth.placement.CellDirectory;
 import io.berth.wire.KeyFile;
+import io.berth.wire.NodeProof;
 
 /**
  * A worker, and how this node proves itself there.
  *
  * @param key that certifies its placements, null: this node has none.
  */
-public record WorkerContact(CellDirectory.Worker worker, KeyFile.Entry key) {}
+public record WorkerContact(CellDirectory.Worker worker, KeyFile.Entry key) {
+    /** {@code host:port} of its control service. */
+    public String address() {
+        final String endpoint = worker.endpoint();
+        final int start = endpoint.lastIndexOf(':') + 1;
+        final String port = endpoint.substring(start);
+        return port.matches("\\d{1,5}")
+                ? endpoint.substring(0, start) + (Integer.parseInt(port) + NodeProof.PORT_OFFSET)
+                : endpoint;
+    }
+}

@@ -77,7 +77,7 @@ public final class WorkerControlClient {
 
     /** Why a worker has not answered, in a few words. */
     public static String reason(final WorkerContact contact, final Throwable problem) {
-        final String port = "TCP " + contact.worker().endpoint();
+        final String port = "TCP " + contact.address();
         for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
             if (cause instanceof TimeoutException || cause instanceof HttpTimeoutException) {
                 return "no answer in time from " + port;
@@ -98,7 +98,7 @@ public final class WorkerControlClient {
     }
 
     private void attempt(final boolean isFirst) {
-        final URI uri = URI.create("http://" + contact.worker().endpoint() + path);
+        final URI uri = URI.create("http://" + contact.address() + path);
         send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
                 .thenCompose(
                         greeting ->

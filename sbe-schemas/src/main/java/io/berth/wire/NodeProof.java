@@ -8,6 +8,9 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** How a node shows a worker's control service that it has the key that certifies placements. */
 public final class NodeProof {
+    /** The service is so far above the payload port, whose own number usually serves metrics. */
+    public static final int PORT_OFFSET = 1;
+
     /** Header of the answer to a GET, and of the POST that follows. */
     public static final String CHALLENGE = "Berth-Challenge";
 

@@ -2,10 +2,12 @@ package io.berth.worker;
 
 import io.berth.code.CodeClient;
 import io.berth.config.ProcessLog;
+import io.berth.logs.LogQuery;
 import io.berth.metrics.MetricsServer;
 import io.berth.transport.SocketWaiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.KeyWatch;
+import io.berth.wire.NodeProof;
 import io.berth.worker.control.WorkerControl;
 import io.berth.worker.control.WorkerRoute;
 import io.berth.worker.history.History;
@@ -13,6 +15,7 @@ import io.berth.worker.history.HistoryDirectory;
 import io.berth.worker.history.HistoryException;
 import io.berth.worker.history.SourceKind;
 import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.logs.LogsRoute;
 import io.berth.worker.process.ProcessSandboxes;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.sandbox.HandlerOutput;
@@ -145,8 +148,11 @@ public final class BerthWorker {
             final FunctionLogs logs,
             final ProcessLog log) {
         final Map<String, WorkerRoute> routes = new HashMap<>();
+        routes.put(LogQuery.PATH, new LogsRoute(logs, context.settings().name()));
         return new WorkerControl(
-                new InetSocketAddress(context.endpoint().host(), context.endpoint().port()),
+                new InetSocketAddress(
+                        context.endpoint().host(),
+                        context.endpoint().port() + NodeProof.PORT_OFFSET),
                 agent.verifier()::key,
                 routes,
                 log);

@@ -6,6 +6,7 @@ import io.berth.ops.Subcommands;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.wire.Identity;
+import io.berth.wire.NodeProof;
 import io.berth.worker.WorkerContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -110,6 +111,11 @@ public final class WorkerCommand {
                             self.port() + "-" + (self.port() + 1),
                             "clients",
                             "payloads and results"),
+                    new Opening(
+                            "TCP",
+                            "" + (self.port() + NodeProof.PORT_OFFSET),
+                            hosts(nodes),
+                            "logs, repeats of calls"),
                     new Opening("UDP", ephemeralPorts(), hosts(nodes), "answers of the nodes"));
             out.printf(
                     "%nLet it in, on the operator's machine:%n  berth keys add %s %s --role worker --ingress %s%n",

@@ -197,7 +197,9 @@ class WorkerControlTest {
 
     private WorkerContact contact(final KeyFile.Entry key) {
         return new WorkerContact(
-                new CellDirectory.Worker(1, "w", endpoint, WorkerState.ACTIVE), key);
+                new CellDirectory.Worker(
+                        1, "w", "127.0.0.1:" + (address.getPort() - 1), WorkerState.ACTIVE),
+                key);
     }
 
     private CompletableFuture<InputStream> ask(

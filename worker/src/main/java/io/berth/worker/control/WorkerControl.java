@@ -11,8 +11,8 @@ import java.util.function.LongFunction;
 import org.agrona.CloseHelper;
 
 /**
- * Serves nodes by HTTP, at the number of the payload port. Until the first one asks, it is a thread
- * that waits for a connection: the library is not even loaded.
+ * Serves nodes by HTTP. Until the first one asks, it is a thread that waits for a connection: the
+ * library is not even loaded.
  */
 public final class WorkerControl implements AutoCloseable {
     private static final int BACKLOG = 1_024;
