@@ -85,9 +85,9 @@ final class HostLauncher implements Launcher {
             }
             final String found = "cgroups v" + own.version();
             return own.sharesProcessor()
-                    ? new Protection("sandbox-limits", found, "")
+                    ? new Protection("sandbox limits", found, "")
                     : new Protection(
-                            "sandbox-limits",
+                            "sandbox limits",
                             found + " without shares of the processor",
                             "delegate the controller cpu as well");
         } catch (final IOException none) {
@@ -96,12 +96,12 @@ final class HostLauncher implements Launcher {
             }
             return isLinux()
                     ? new Protection(
-                            "sandbox-limits",
+                            "sandbox limits",
                             "memory is only checked at intervals, and the processor is not shared by it: "
                                     + none.getMessage(),
                             DELEGATE)
                     : new Protection(
-                            "sandbox-limits", "memory is not limited", "run workers on Linux");
+                            "sandbox limits", "memory is not limited", "run workers on Linux");
         }
     }
 

@@ -39,7 +39,7 @@ record HostNetwork(EventLoop loop) implements Network {
     @Override
     public Protection protection() {
         return new Protection(
-                "sandbox-network",
+                "sandbox network",
                 "the host's: functions reach the cell's ports",
                 "use bubblewrap or runc");
     }

@@ -105,13 +105,13 @@ final class Router implements AutoCloseable {
             families = wanted;
             protection =
                     new Protection(
-                            "sandbox-network",
+                            "sandbox network",
                             "private, filtered, through " + uplink.name(),
                             uplink.remedy());
         } catch (final IOException missing) {
             protection =
                     new Protection(
-                            "sandbox-network",
+                            "sandbox network",
                             "functions reach no network: " + missing.getMessage(),
                             "install nftables and slirp4netns or passt, and let the worker's user open /dev/net/tun");
         }

@@ -1,5 +1,7 @@
 package io.berth.ops.command;
 
+import io.berth.config.ConfigurationException;
+import io.berth.config.ProcessProperties;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeNeeds;
 import io.berth.node.NodeProfile;
@@ -11,12 +13,16 @@ import io.berth.ops.doctor.DoctorReport;
 import io.berth.ops.doctor.Host;
 import io.berth.ops.doctor.Level;
 import io.berth.ops.doctor.Wanted;
+import io.berth.ops.doctor.WorkerChecks;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.Machine;
+import io.berth.worker.WorkerContext;
+import io.berth.worker.WorkerStartException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Properties;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,14 +30,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Looks at this host and says what is missing for a node.",
+            "Looks at this host and says what is missing for a node or a worker.",
             "One line a check: ok, warning (a node runs, slower or less evenly than it could) or"
                     + " fail (it does not start, "
                     + "or not as the profile is meant), with what was found, what would be right and how to"
                     + " set it. Reads /proc and "
                     + "/sys, tries the disk of the node's directory for a second, changes nothing. What each"
                     + " setting is for:",
-            "docs/low-latency.md. Exits with 1 when a check failed."
+            "docs/low-latency.md. For a worker it starts one sandbox: docs/isolation.md. Exits with 1 when a check failed."
         })
 public final class DoctorCommand extends ReportingCommand {
     @Option(
@@ -47,7 +53,7 @@ public final class DoctorCommand extends ReportingCommand {
             paramLabel = "FILE",
             description =
                     "Properties of the node; its directories, ports and sessions are looked at"
-                            + " too.")
+                            + " too. Or those of a worker.")
     private Path config;
 
     @Option(
@@ -60,8 +66,7 @@ public final class DoctorCommand extends ReportingCommand {
 
     @Override
     protected void execute() {
-        final Wanted wanted = wanted();
-        final DoctorReport report = new Doctor(new Host(Path.of("/"))).examine(wanted);
+        final DoctorReport report = config != null && isOfWorker() ? ofWorker() : ofHost();
         out.println("machine: " + Machine.describe());
         report.print(out);
         final Map<String, Object> map = new LinkedHashMap<>();
@@ -71,6 +76,34 @@ public final class DoctorCommand extends ReportingCommand {
         if (!report.holds()) {
             throw new CheckFailed(
                     report.count(Level.FAIL) + " checks failed; the lines above say what to set");
+        }
+    }
+
+    private DoctorReport ofHost() {
+        final DoctorReport report = new Doctor(new Host(Path.of("/"))).examine(wanted());
+        return config == null && profile == null ? report.with(WorkerChecks.ofDefaults()) : report;
+    }
+
+    /** By the file alone: the environment may have the settings of both. */
+    private boolean isOfWorker() {
+        try {
+            final ProcessProperties file =
+                    ProcessProperties.load(config, Map.of(), new Properties());
+            return file.text("berth.worker.name") != null
+                    || file.text("berth.cluster.ingress") != null;
+        } catch (final ConfigurationException ex) {
+            throw new UserError("--config: " + ex.getMessage(), ex);
+        }
+    }
+
+    private DoctorReport ofWorker() {
+        Checks.check(
+                directory == null && profile == null,
+                "--dir and --profile are for a node, and --config is a worker's");
+        try {
+            return new DoctorReport(null, WorkerChecks.of(WorkerContext.load(config).processes()));
+        } catch (final WorkerStartException ex) {
+            throw new UserError("--config: " + ex.getMessage(), ex);
         }
     }
 

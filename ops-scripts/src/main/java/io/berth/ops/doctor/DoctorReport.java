@@ -6,11 +6,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** All findings on a host. */
+/**
+ * All findings on a host.
+ *
+ * @param wanted of a node; null: the host was looked at for a configured worker.
+ */
 public record DoctorReport(Wanted wanted, List<Finding> findings) {
     public DoctorReport {
         findings = List.copyOf(findings);
+    }
+
+    /** The same with further findings. */
+    public DoctorReport with(final List<Finding> more) {
+        return new DoctorReport(wanted, Stream.concat(findings.stream(), more.stream()).toList());
     }
 
     /** Whether nothing failed. */
@@ -33,8 +43,8 @@ public record DoctorReport(Wanted wanted, List<Finding> findings) {
     public String summary() {
         return String.format(
                 Locale.ROOT,
-                "profile %s: %d ok, %d warnings, %d failed",
-                Choices.nameOf(wanted.profile()),
+                "%s: %d ok, %d warnings, %d failed",
+                wanted == null ? "worker" : "profile " + Choices.nameOf(wanted.profile()),
                 count(Level.OK),
                 count(Level.WARNING),
                 count(Level.FAIL));
@@ -43,8 +53,10 @@ public record DoctorReport(Wanted wanted, List<Finding> findings) {
     /** For JSON. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
-        map.put("profile", Choices.nameOf(wanted.profile()));
-        map.put("configured", wanted.configured());
+        if (wanted != null) {
+            map.put("profile", Choices.nameOf(wanted.profile()));
+        }
+        map.put("configured", wanted == null || wanted.configured());
         map.put("ok", count(Level.OK));
         map.put("warnings", count(Level.WARNING));
         map.put("failed", count(Level.FAIL));
