@@ -337,18 +337,12 @@ def load(name: str) -> "Any":
     try:
         __import__(module)
     except ImportError as problem:
-        raise Fault(
-            "Runtime.ImportModuleError", f"Unable to import module '{module}': {problem}"
-        )
+        raise Fault("Runtime.ImportModuleError", f"Unable to import module '{module}': {problem}")
     except SyntaxError as problem:
-        raise Fault(
-            "Runtime.UserCodeSyntaxError", f"Syntax error in module '{module}': {problem}"
-        )
+        raise Fault("Runtime.UserCodeSyntaxError", f"Syntax error in module '{module}': {problem}")
     handler = getattr(sys.modules[module], function, None)
     if not callable(handler):
-        raise Fault(
-            "Runtime.HandlerNotFound", f"Handler '{function}' missing on module '{module}'"
-        )
+        raise Fault("Runtime.HandlerNotFound", f"Handler '{function}' missing on module '{module}'")
     return handler
 
 

@@ -48,7 +48,7 @@ class Connection {
     this.missing -= data.length;
     if (this.missing > 0) return;
     let rest = this.unread.length === 1 ? data : Buffer.concat(this.unread);
-    for (let at; (at = rest.indexOf("\r\n\r\n")) >= 0; ) {
+    for (let at; (at = rest.indexOf("\r\n\r\n")) >= 0;) {
       const head = rest.toString("utf8", 0, at + 2);
       const end = at + 4 + Number(header(head, "Content-Length"));
       this.missing = end - rest.length;
@@ -211,7 +211,8 @@ class Call {
       this.onIdle = () => succeed(null);
       const returned = handler(event, context, callback);
       if (typeof returned?.then === "function") {
-        this.onIdle = () => fail(fault("Runtime.NodeJsExit", "the handler's promise never settled"));
+        this.onIdle = () =>
+          fail(fault("Runtime.NodeJsExit", "the handler's promise never settled"));
         returned.then(succeed, fail);
       } else if (handler.length < 3 && (returned !== undefined || !onlyCall)) {
         succeed(returned);
@@ -379,7 +380,10 @@ Object(globalThis).awslambda = {
 process.on("beforeExit", () => onlyCall?.onIdle());
 process.on("uncaughtException", onUncaught);
 process.on("unhandledRejection", (reason) => {
-  const problem = fault("Runtime.UnhandledPromiseRejection", util.format("%s", reason).split("\n")[0]);
+  const problem = fault(
+    "Runtime.UnhandledPromiseRejection",
+    util.format("%s", reason).split("\n")[0],
+  );
   onUncaught(Object.assign(problem, { stack: Object(reason).stack ?? problem.stack }));
 });
 

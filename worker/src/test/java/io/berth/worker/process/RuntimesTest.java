@@ -15,8 +15,11 @@ import io.berth.worker.process.HostDriver.Box;
 import io.berth.worker.process.HostDriver.Call;
 import io.berth.worker.sandbox.StartProblem;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +134,33 @@ class RuntimesTest extends RealProcesses {
             assertHas(
                     box.call(0, "throw", TAIL).tail(),
                     "as asked\n\tat " + JavaProbe.class.getName());
+        }
+    }
+
+    @Test
+    void shouldCloseAnIsolatedHandlerWhenTheWorkerHangsUp() throws Exception {
+        try (ServerSocket api = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            final ProcessBuilder command =
+                    new ProcessBuilder(
+                            Interpreter.OWN_JAVA.toString(),
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            HandlerBootstrap.class.getName(),
+                            JavaProbe.class.getName(),
+                            "probe",
+                            "1");
+            command.environment().put("AWS_LAMBDA_RUNTIME_API", "127.0.0.1:" + api.getLocalPort());
+            final Process process = command.start();
+            try {
+                api.setSoTimeout(60_000);
+                api.accept().close();
+                assertTrue(process.waitFor(60, TimeUnit.SECONDS));
+                assertHas(
+                        new String(process.getInputStream().readAllBytes(), UTF_8),
+                        "closed in order");
+            } finally {
+                process.destroyForcibly();
+            }
         }
     }
 

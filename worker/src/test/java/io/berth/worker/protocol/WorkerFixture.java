@@ -44,7 +44,12 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     static final long CALLER = 5;
 
     record Hello(
-            long nonceHigh, long nonceLow, long incarnation, long lastCommand, long lastEvent) {}
+            long nonceHigh,
+            long nonceLow,
+            long incarnation,
+            long lastCommand,
+            long lastEvent,
+            String labels) {}
 
     record Event(
             long number,
@@ -359,13 +364,16 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     }
 
     private void onHello(final WorkerHelloDecoder message) {
+        message.skipName();
+        message.skipEndpoint();
         hellos.add(
                 new Hello(
                         message.nonceHigh(),
                         message.nonceLow(),
                         message.incarnation(),
                         message.lastCommandApplied(),
-                        message.lastEventSent()));
+                        message.lastEventSent(),
+                        message.labels()));
     }
 
     private void onPulse(final WorkerPulseDecoder message) {

@@ -188,6 +188,32 @@ class WorkerRegistrationTest {
     }
 
     @Test
+    void shouldDoWithoutItsRuntimesInACellThatHasNoRoomForTheirLabels() {
+        final WorkerSettings settings =
+                WorkerSettings.defaults("w", "127.0.0.1:4000", 1, 1_024, 100)
+                        .with(
+                                s -> {
+                                    s.labels = "gpu";
+                                    s.labelsWithRuntimes = "gpu,runtime=java";
+                                });
+        final WorkerFixture worker = new WorkerFixture(settings, 1);
+        worker.protocol.onConnected(worker.nowNs);
+        worker.poll();
+        final WorkerFixture.Hello hello = worker.lastHello();
+        assertEquals("gpu,runtime=java", hello.labels());
+        worker.peers.onHelloRejected(
+                worker.nowNs,
+                1,
+                1,
+                hello.nonceHigh(),
+                hello.nonceLow(),
+                MS,
+                RejectReason.TOO_MANY_LABELS);
+        worker.after(1);
+        assertEquals("gpu", worker.lastHello().labels());
+    }
+
+    @Test
     void shouldTryAgainAfterTheStatedTimeWhenItsNameIsInUse() {
         final WorkerFixture worker = new WorkerFixture();
         worker.protocol.onConnected(worker.nowNs);
