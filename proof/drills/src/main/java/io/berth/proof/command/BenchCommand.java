@@ -60,6 +60,7 @@ import picocli.CommandLine.Option;
     BenchHeartCommand.class,
     BenchSnapshotCommand.class,
     BenchAllocCommand.class,
+    BenchProcessCommand.class,
     BenchFrontEndCommand.class,
     HelpCommand.class
 })

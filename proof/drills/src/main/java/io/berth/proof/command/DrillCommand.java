@@ -15,6 +15,7 @@ import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillReport;
 import io.berth.proof.harness.DrillRunner;
 import io.berth.proof.harness.DrillSettings;
+import io.berth.proof.process.ProcessFunctions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,6 +105,11 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
                     "Calls that a sandbox of each function takes at once, 1 to 64 (default: ${DEFAULT-VALUE}).")
     private int perSandbox;
 
+    @Option(
+            names = "--processes",
+            description = "Each sandbox is a process, in Python; meant for the drills for workers.")
+    private boolean processes;
+
     @Mixin private BookingOptions bookings;
 
     @Override
@@ -168,7 +174,8 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         try (Cleanup cleanup = new Cleanup("berth-end-drill", runner::close)) {
             for (final Drill drill : drills) {
                 progress.event(drill.name() + ": " + drill.summary());
-                final DrillReport report = runner.run(drill);
+                final DrillReport report =
+                        runner.run(processes ? ProcessFunctions.inProcesses(drill) : drill);
                 reports.add(report);
                 progress.event(drill.name() + ": " + verdict(report));
             }
@@ -211,6 +218,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         map.put("profile", profile);
         map.put("ratePerSecond", rate);
         map.put("perSandbox", perSandbox);
+        map.put("processes", processes);
         map.put("drills", reports.stream().map(DrillReport::toMap).toList());
         return map;
     }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** What a drill works with: a harness with loads, and the book of what was checked and measured. */
 public final class DrillContext extends Harness {
@@ -43,6 +44,7 @@ public final class DrillContext extends Harness {
     private final List<String> violations = new ArrayList<>();
     private final List<DrillLoad> loads = new ArrayList<>();
     private final Map<String, FunctionSettings> limited = new LinkedHashMap<>();
+    private UnaryOperator<FunctionSettings> deployment = UnaryOperator.identity();
     private int checks;
 
     /**
@@ -91,10 +93,15 @@ public final class DrillContext extends Harness {
         createFunction(synthetic(TENANT, function, timeout, reserved, MAX_QUEUED));
     }
 
+    /** Gives each function that is made from now on other code, which does the same. */
+    public void deployWith(final UnaryOperator<FunctionSettings> code) {
+        deployment = code;
+    }
+
     /** The slots of a function with a reservation are probed when the drill is over. */
     @Override
     public void createFunction(final FunctionSettings function) {
-        super.createFunction(function);
+        super.createFunction(deployment.apply(function));
         if (settings.perSandbox() > 1) {
             operator().setPerSandbox(function.tenant(), function.name(), settings.perSandbox());
         }

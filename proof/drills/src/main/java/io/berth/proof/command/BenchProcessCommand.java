@@ -1,0 +1,72 @@
+package io.berth.proof.command;
+
+import io.berth.ops.command.Checks;
+import io.berth.ops.command.Cleanup;
+import io.berth.ops.command.ReportingCommand;
+import io.berth.ops.output.Machine;
+import io.berth.ops.output.ProgressLine;
+import io.berth.ops.output.TextTable;
+import io.berth.proof.process.ProcessBench;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code berth bench process}. */
+@Command(
+        name = "process",
+        description = {
+            "Measures cold starts and warm calls of functions in processes, each beside its floor.",
+            "Starts one node and one worker, and calls one at a time. Needs python3."
+        })
+public final class BenchProcessCommand extends ReportingCommand {
+    @Option(
+            names = "--starts",
+            paramLabel = "N",
+            defaultValue = "30",
+            description =
+                    "Cold starts, 1 to 1000, after as many to warm up (default: ${DEFAULT-VALUE}).")
+    private int starts;
+
+    @Option(
+            names = "--calls",
+            paramLabel = "N",
+            defaultValue = "10000",
+            description =
+                    "Warm calls of each function, 1 to 1000000, after as many to warm up (default: ${DEFAULT-VALUE}).")
+    private int calls;
+
+    @Override
+    protected void execute() {
+        Checks.range("--starts", starts, 1, 1_000);
+        Checks.range("--calls", calls, 1, 1_000_000);
+        out.println("machine: " + Machine.describe());
+        final ProgressLine progress = output.progress();
+        final ProcessBench bench = new ProcessBench(progress::update);
+        final List<ProcessBench.Row> rows;
+        try (Cleanup cleanup = new Cleanup("berth-end-process", bench::close)) {
+            rows = bench.run(starts, calls);
+        } finally {
+            progress.clear();
+        }
+        TextTable.of(rows)
+                .column("what", ProcessBench.Row::what)
+                .column("p50 ms", row -> number(row.ms()))
+                .column("floor", ProcessBench.Row::floor)
+                .column("floor ms", row -> number(row.floorMs()))
+                .column("ratio", row -> number(row.ms() / row.floorMs()))
+                .column("above ms", row -> number(row.aboveMs()))
+                .column(
+                        "target",
+                        row ->
+                                row.allowedMs()
+                                        + (row.aboveMs() <= row.allowedMs() ? " met" : " MISSED"))
+                .print(out);
+        writeJson(Map.of("machine", Machine.describe(), "rows", rows));
+    }
+
+    private static String number(final double value) {
+        return String.format(Locale.ROOT, "%.3f", value);
+    }
+}

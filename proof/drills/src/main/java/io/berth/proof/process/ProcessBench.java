@@ -1,0 +1,189 @@
+package io.berth.proof.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.client.BerthClient;
+import io.berth.client.FunctionSettings;
+import io.berth.client.InvocationResult;
+import io.berth.code.FunctionRuntime;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.UserError;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.proof.harness.FunctionJar;
+import io.berth.proof.harness.Harness;
+import io.berth.proof.latency.EmptyHandler;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.worker.process.Interpreter;
+import io.berth.worker.process.ProcessSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** What a process costs a call, at the caller, beside floors that take turns with it. */
+public final class ProcessBench extends Harness {
+    private static final String TENANT = "bench";
+    private static final String IN_WORKER = "in-worker";
+    private static final byte[] PAYLOAD = "[\"a small event\"]".getBytes(UTF_8);
+    private static final int CALLS_A_TURN = 500;
+
+    /** For the end of the sandbox before, which is no part of a start. */
+    private static final Duration SETTLE = Duration.ofMillis(200);
+
+    private BerthClient client;
+
+    /** Medians, in milliseconds. */
+    public record Row(String what, double ms, String floor, double floorMs, double allowedMs) {
+        public double aboveMs() {
+            return ms - floorMs;
+        }
+    }
+
+    public ProcessBench(final Consumer<String> steps) {
+        super(steps);
+    }
+
+    /** Each after as many that are not measured. */
+    public List<Row> run(final int starts, final int calls) {
+        final Path python = python();
+        start(new LocalClusterContext().nodes(1).workers(1));
+        setTenant(TENANT, 1_000);
+        client = own(BerthClient.connect(cluster().ingress()));
+        final FunctionSettings inPython =
+                ProcessFunctions.script(
+                        cluster(),
+                        function("python"),
+                        FunctionRuntime.PYTHON,
+                        "app.py",
+                        "def handler(event, context):\n    return event\n");
+        final List<FunctionSettings> functions =
+                new ArrayList<>(
+                        List.of(
+                                inWorker(),
+                                inPython,
+                                ProcessFunctions.isolated(
+                                        cluster(), function("isolated"), EmptyHandler.class)));
+        if (!ProcessSettings.onPath("node").isEmpty()) {
+            functions.add(
+                    ProcessFunctions.script(
+                            cluster(),
+                            function("node"),
+                            FunctionRuntime.NODE,
+                            "app.js",
+                            "exports.handler = async (event) => event;"));
+        }
+        functions.forEach(this::createFunction);
+        final List<Row> rows =
+                warmCalls(functions.stream().map(FunctionSettings::name).toList(), calls);
+        rows.add(coldStarts(inPython, python, starts));
+        return rows;
+    }
+
+    private static Path python() {
+        try {
+            return Interpreter.find(FunctionRuntime.PYTHON, ProcessSettings.onPath("python3"))
+                    .program();
+        } catch (final IOException problem) {
+            throw new UserError("python3 is needed: " + problem.getMessage());
+        }
+    }
+
+    private static FunctionSettings function(final String name) {
+        return FunctionSettings.defaults(TENANT, name);
+    }
+
+    private FunctionSettings inWorker() {
+        return function(IN_WORKER)
+                .with(
+                        s -> {
+                            s.kind = SandboxKind.HANDLER;
+                            s.code =
+                                    FunctionJar.write(
+                                            cluster().directory().resolve("empty.jar"),
+                                            EmptyHandler.class);
+                        });
+    }
+
+    private List<Row> warmCalls(final List<String> names, final int calls) {
+        final long[][] ns = new long[names.size()][2 * calls];
+        for (int from = 0; from < 2 * calls; from += CALLS_A_TURN) {
+            step("warm calls: %d of %d", from, 2 * calls);
+            for (int f = 0; f < names.size(); f++) {
+                for (int i = from; i < Math.min(from + CALLS_A_TURN, 2 * calls); i++) {
+                    ns[f][i] = call(names.get(f));
+                }
+            }
+        }
+        final List<Row> rows = new ArrayList<>();
+        for (int f = 1; f < names.size(); f++) {
+            rows.add(
+                    new Row(
+                            "warm call, " + names.get(f),
+                            medianMs(ns[f]),
+                            "a handler in the worker",
+                            medianMs(ns[0]),
+                            0.25));
+        }
+        return rows;
+    }
+
+    /** The first call of a new function, whose code the worker has. */
+    private Row coldStarts(final FunctionSettings like, final Path python, final int starts) {
+        final long[] coldNs = new long[2 * starts];
+        final long[] floorNs = new long[2 * starts];
+        for (int i = 0; i < coldNs.length; i++) {
+            step("cold starts: %d of %d", i, coldNs.length);
+            final String name = "cold-" + i;
+            createFunction(like.with(s -> s.name = name));
+            pass(SETTLE);
+            floorNs[i] = importByItself(python);
+            coldNs[i] = call(name);
+            operator().deleteFunction(TENANT, name);
+        }
+        return new Row(
+                "cold start, python",
+                medianMs(coldNs),
+                "python3 imports the handler",
+                medianMs(floorNs),
+                35);
+    }
+
+    private long importByItself(final Path python) {
+        final long fromNs = System.nanoTime();
+        try {
+            final Process process =
+                    new ProcessBuilder(python.toString(), "-Bsuc", "import app; print()")
+                            .directory(cluster().directory().toFile())
+                            .start();
+            final boolean hasImported = process.getInputStream().read() >= 0;
+            final long tookNs = System.nanoTime() - fromNs;
+            process.onExit().join();
+            if (!hasImported) {
+                throw new CheckFailed(python + " did not import the handler");
+            }
+            return tookNs;
+        } catch (final IOException problem) {
+            throw new CheckFailed(python + ": " + problem.getMessage(), problem);
+        }
+    }
+
+    private long call(final String name) {
+        final String function = TENANT + "/" + name;
+        final long fromNs = System.nanoTime();
+        final InvocationResult result = client.invoke(function, PAYLOAD).join();
+        final long tookNs = System.nanoTime() - fromNs;
+        if (!result.isOk() || !Arrays.equals(PAYLOAD, result.orThrow())) {
+            throw new CheckFailed(function + ": " + result);
+        }
+        return tookNs;
+    }
+
+    /** Of the second half. */
+    private static double medianMs(final long[] ns) {
+        Arrays.sort(ns, ns.length / 2, ns.length);
+        return ns[ns.length * 3 / 4] / 1e6;
+    }
+}

@@ -1,0 +1,120 @@
+package io.berth.proof.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.client.FunctionSettings;
+import io.berth.client.transport.KeyFinder;
+import io.berth.code.Archive;
+import io.berth.code.CodeClient;
+import io.berth.code.Deployment;
+import io.berth.code.FunctionRuntime;
+import io.berth.code.Manifest;
+import io.berth.code.SourceTree;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.cluster.LocalCluster;
+import io.berth.proof.harness.Drill;
+import io.berth.proof.harness.FunctionJar;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives the functions of drills and measurements code that runs in a process. */
+public final class ProcessFunctions {
+    private ProcessFunctions() {}
+
+    /** The same drill with a process for each sandbox. */
+    public static Drill inProcesses(final Drill drill) {
+        return new Drill(
+                drill.name(),
+                drill.summary(),
+                () ->
+                        Files.isExecutable(Path.of("/usr/bin/python3"))
+                                ? drill.obstacle().get()
+                                : Optional.of("/usr/bin/python3 is not installed"),
+                ctx -> {
+                    ctx.deployWith(
+                            function ->
+                                    script(
+                                            ctx.cluster(),
+                                            function,
+                                            FunctionRuntime.PROVIDED,
+                                            Archive.BOOTSTRAP,
+                                            synthetic()));
+                    drill.body().accept(ctx);
+                });
+    }
+
+    private static String synthetic() {
+        try (InputStream source =
+                ProcessFunctions.class.getResourceAsStream("/functions/synthetic.py")) {
+            return new String(source.readAllBytes(), UTF_8);
+        } catch (final IOException problem) {
+            throw new UncheckedIOException(problem);
+        }
+    }
+
+    /**
+     * Stores one file, which it writes into the cluster's directory, with {@code app.handler} as
+     * its handler.
+     *
+     * @return the settings with that code.
+     */
+    public static FunctionSettings script(
+            final LocalCluster cluster,
+            final FunctionSettings function,
+            final FunctionRuntime runtime,
+            final String file,
+            final String source) {
+        try {
+            final Path written = Files.writeString(cluster.directory().resolve(file), source);
+            return store(
+                    cluster,
+                    function,
+                    runtime,
+                    "app.handler",
+                    new SourceTree(written).pack(cluster.directory().resolve("code.zip")));
+        } catch (final IOException problem) {
+            throw new CheckFailed("cannot deploy " + file + ": " + problem.getMessage(), problem);
+        }
+    }
+
+    /** The same with a handler of one class. */
+    public static FunctionSettings isolated(
+            final LocalCluster cluster, final FunctionSettings function, final Class<?> handler) {
+        final Path jar = cluster.directory().resolve("isolated.jar");
+        FunctionJar.write(jar, handler);
+        try {
+            return store(
+                    cluster, function, FunctionRuntime.HANDLER, handler.getName(), Archive.of(jar));
+        } catch (final IOException problem) {
+            throw new CheckFailed("cannot deploy " + jar + ": " + problem.getMessage(), problem);
+        }
+    }
+
+    private static FunctionSettings store(
+            final LocalCluster cluster,
+            final FunctionSettings function,
+            final FunctionRuntime runtime,
+            final String handler,
+            final Archive archive)
+            throws IOException {
+        final Manifest manifest =
+                new Manifest(
+                        function.tenant(),
+                        runtime,
+                        archive.digest(),
+                        archive.bytes(),
+                        handler,
+                        Map.of(),
+                        Map.of());
+        return Deployment.store(
+                new CodeClient(cluster.ingress(), () -> KeyFinder.find(cluster.ingress())),
+                function,
+                manifest,
+                archive);
+    }
+}

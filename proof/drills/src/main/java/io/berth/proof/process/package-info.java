@@ -1,0 +1,2 @@
+/** Drills and measurements with functions in processes. */
+package io.berth.proof.process;
