@@ -8,12 +8,15 @@ import io.berth.worker.history.ProcessKey;
 import io.berth.worker.history.ResultHash;
 import io.berth.worker.history.RunOutcome;
 import io.berth.worker.history.StopReason;
+import io.berth.worker.history.StreamHash;
 import io.berth.worker.protocol.WorkerObserver;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /** Records what a worker decides. */
 public final class WorkerRecorder implements WorkerObserver {
     private final History history;
     private final long worker;
+    private final Long2ObjectHashMap<StreamHash> streams = new Long2ObjectHashMap<>();
 
     /** Of the worker with this name. */
     public WorkerRecorder(final History history, final String name) {
@@ -69,6 +72,11 @@ public final class WorkerRecorder implements WorkerObserver {
     }
 
     @Override
+    public void onStreamed(final long token, final byte[] part) {
+        streams.computeIfAbsent(token, any -> new StreamHash()).add(part);
+    }
+
+    @Override
     public void onStuck(final long token, final long run, final RunEnd told, final byte[] body) {
         history.stuck(token, run, outcomeOf(told), ResultHash.of(body));
     }
@@ -80,7 +88,13 @@ public final class WorkerRecorder implements WorkerObserver {
 
     @Override
     public void onEnded(final long token, final long run, final RunEnd end, final byte[] body) {
-        history.ended(token, run, outcomeOf(end), ResultHash.of(body));
+        final StreamHash stream = streams.remove(token);
+        final boolean isStreamed = stream != null && end == RunEnd.COMPLETED;
+        history.ended(
+                token,
+                run,
+                outcomeOf(end),
+                isStreamed ? stream.add(body).value() : ResultHash.of(body));
     }
 
     private static RunOutcome outcomeOf(final RunEnd end) {

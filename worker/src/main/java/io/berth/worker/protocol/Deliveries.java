@@ -8,7 +8,6 @@ import io.berth.wire.PayloadLimits;
 import io.berth.wire.SendWindow;
 import io.berth.wire.TransferCodec;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.function.LongSupplier;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -29,6 +28,7 @@ final class Deliveries {
     /** Above so many budgets even results that are being fetched are dropped. */
     private static final int MOST_BUDGETS = 4;
 
+    final Collectors collectors;
     private final Registration registration;
     private final SandboxRuntime runtime;
     private final ResultStore results;
@@ -56,6 +56,7 @@ final class Deliveries {
         this.runtime = runtime;
         this.results = results;
         this.random = random;
+        collectors = new Collectors(runtime);
     }
 
     long bytes() {
@@ -92,14 +93,14 @@ final class Deliveries {
     /** The run in the slot has this end: takes from it what does not go in one message. */
     void conclude(final long nowNs, final RunSlot slot, final KeptResult result) {
         Delivery delivery = slot.output.wantsStream ? slot.output.parts : null;
+        if (delivery != slot.output.parts) {
+            collectors.onEnded(slot.output.parts);
+        }
         slot.output.parts = null;
-        if (slot.output.wantsStream && result.end == RunEnd.FAILED) {
-            result.body =
-                    Arrays.copyOf(result.body, Math.min(result.body.length, PayloadLimits.INLINE));
-        } else if (delivery != null && result.end == RunEnd.COMPLETED) {
+        if (delivery != null && result.end == RunEnd.COMPLETED) {
             delivery.append(result.body);
             result.body = KeptResult.EMPTY;
-        } else if (delivery != null) {
+        } else if (delivery != null && result.end != RunEnd.FAILED) {
             drop(delivery); // a time limit or a cancel waits for no reader
             return;
         } else if (result.body.length > PayloadLimits.INLINE) {
@@ -163,7 +164,8 @@ final class Deliveries {
             final Delivery delivery = underWay.get(turn);
             work += sendOffer(delivery) + sendChunk(nowNs, delivery);
         }
-        return work;
+        // Half of them: the tails of slow streams are not to keep all others waiting.
+        return work + collectors.poll(registration.settings.resultBudgetBytes() - bytes / 2);
     }
 
     /** The newest go first: the others are further on their way. */

@@ -32,6 +32,9 @@ final class Delivery {
 
     int length;
 
+    /** Bytes for which its run is held back by {@link Collectors}. */
+    int untaken;
+
     /** Of the run that goes on in the slot. */
     Delivery(final RunSlot slot) {
         this.slot = slot;

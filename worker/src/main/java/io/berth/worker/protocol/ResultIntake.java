@@ -1,22 +1,22 @@
 package io.berth.worker.protocol;
 
+import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import java.util.Arrays;
 
 /** Takes what runs write, within the limit of their caller: to stream it, or to put it together. */
 final class ResultIntake {
     private final WorkerObserver observer;
-    private final SandboxRuntime runtime;
+
     private final SandboxSupervisor supervisor;
     private final Deliveries deliveries;
 
     ResultIntake(
             final WorkerObserver observer,
-            final SandboxRuntime runtime,
             final SandboxSupervisor supervisor,
             final Deliveries deliveries) {
         this.observer = observer;
-        this.runtime = runtime;
+
         this.supervisor = supervisor;
         this.deliveries = deliveries;
     }
@@ -47,7 +47,7 @@ final class ResultIntake {
         if (output.wantsStream) {
             observer.onStreamed(token, part);
         } else {
-            runtime.resultTaken(slot.sandbox.id, slot.index, token, part.length);
+            deliveries.collectors.onPart(output.parts, part.length);
         }
     }
 
@@ -68,6 +68,10 @@ final class ResultIntake {
         } else if (returned && output.parts != null && !output.wantsStream) {
             output.parts.append(rest);
             return Arrays.copyOf(output.parts.bytes, output.parts.length);
+        } else if (output.wantsStream && !returned) {
+            return Arrays.copyOf(rest, Math.min(rest.length, PayloadLimits.INLINE));
+        } else if (output.wantsStream) {
+            observer.onStreamed(token, KeptResult.EMPTY); // also if this is its only part
         }
         return rest;
     }

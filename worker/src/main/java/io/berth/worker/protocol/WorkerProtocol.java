@@ -114,7 +114,7 @@ public final class WorkerProtocol implements SandboxListener {
                         bookings,
                         random);
         callers = new CallerMessages(admission, results);
-        intake = new ResultIntake(observer, runtime, supervisor, results.deliveries);
+        intake = new ResultIntake(observer, supervisor, results.deliveries);
         reports = new ReportSender(registration, events, table);
         resync = new Resync(registration, events, bookings);
         filter = new CommandFilter(registration, resync);
