@@ -84,7 +84,9 @@ final class Firewall {
             final IsolationSettings settings, final List<InetAddress> ofHost) {
         final List<String> closed = new ArrayList<>();
         settings.denied().forEach(destination -> closed.add(to(destination, "{ tcp, udp }")));
-        closed.add("meta l4proto { tcp, udp } th dport " + settings.workerPort());
+        // The next port has its answers and its control service.
+        closed.add(everywhere(settings.workerPort()));
+        closed.add(everywhere(settings.workerPort() + 1));
         for (final InetAddress address : ofHost) {
             closed.addAll(ofMember(address, settings.metricsPort(), settings.metricsPort()));
         }
@@ -92,7 +94,7 @@ final class Firewall {
             final List<InetAddress> addresses = resolve(node.getHostString());
             if (!AddressText.isLiteral(node.getHostString())) {
                 // The name may stand for another address tomorrow.
-                closed.add("meta l4proto { tcp, udp } th dport " + node.getPort());
+                closed.add(everywhere(node.getPort()));
             }
             addresses.forEach(
                     address ->
@@ -103,6 +105,10 @@ final class Firewall {
                                             node.getPort() + FURTHER_NODE_PORTS)));
         }
         return closed;
+    }
+
+    private static String everywhere(final int port) {
+        return "meta l4proto { tcp, udp } th dport " + port;
     }
 
     /** All of UDP, since Aeron also listens on ports that the kernel chooses. */
