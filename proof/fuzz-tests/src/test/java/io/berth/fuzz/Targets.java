@@ -23,6 +23,7 @@ enum Targets {
     KEY_FILE(KeyFileTarget.class, KeyFileTarget::fuzzerTestOneInput, Seeds::keyFiles),
     ACCESS(AccessTarget.class, AccessTarget::fuzzerTestOneInput, AccessTarget::seeds),
     HTTP(HttpTarget.class, HttpTarget::fuzzerTestOneInput, HttpTarget::seeds),
+    CODE(CodeTarget.class, CodeTarget::fuzzerTestOneInput, CodeTarget::seeds),
     COMMAND_LINE(
             CommandLineTarget.class, CommandLineTarget::fuzzerTestOneInput, Seeds::commandLines);
 

@@ -1,0 +1,225 @@
+package io.berth.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.berth.code.Archive;
+import io.berth.code.FileTrees;
+import io.berth.code.SourceTree;
+import io.berth.ops.Await;
+import io.berth.ops.BerthCommand;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From a directory to a result, by commands alone, on the one cell that the first run starts. */
+@Tag("long")
+@Timeout(300)
+class ExamplesTest {
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final String IBAN = "GB82WEST12345698765432";
+
+    @TempDir private static Path cell;
+    @TempDir private Path dir;
+
+    @AfterAll
+    static void stop() {
+        tryTo("cluster stop");
+    }
+
+    private static Said tryTo(final String words, final Object... more) {
+        return Said.run(words, Stream.concat(Stream.of(more), Stream.of("--dir", cell)).toArray());
+    }
+
+    private static Said berth(final String words, final Object... more) {
+        final Said said = tryTo(words, more);
+        assertEquals(0, said.code(), said::toString);
+        return said;
+    }
+
+    private static String result(final String words, final Object... more) {
+        return berth(words, more).out().replaceAll("[\\s\"]", "");
+    }
+
+    private static void assertHas(final String text, final String part) {
+        assertTrue(text.contains(part), text);
+    }
+
+    private static void needs(final String program) {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(":"))
+                        .anyMatch(path -> Files.isExecutable(Path.of(path, program))),
+                program + " is not installed");
+    }
+
+    /** A copy of an example, after its own tests have passed and said so. */
+    private Path tested(final String example, final String verdict, final String... command)
+            throws Exception {
+        final Path copy = dir.resolve(example);
+        Archive.unpack(
+                new SourceTree(ROOT.resolve("examples").resolve(example))
+                        .pack(dir.resolve("zip"))
+                        .file(),
+                copy,
+                bytes -> {});
+        final Path log = dir.resolve("log");
+        final Process process =
+                new ProcessBuilder(command)
+                        .directory(copy.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try {
+            assertEquals(0, process.waitFor(), Files.readString(log));
+        } finally {
+            process.destroyForcibly();
+        }
+        assertHas(Files.readString(log), verdict);
+        return copy;
+    }
+
+    @Test
+    void shouldRunPythonAndShowItsLogAndErrors() throws Exception {
+        needs("python3");
+        final Path code = tested("python", "Ran 2 tests", "python3", "-m", "unittest");
+
+        assertEquals("{words:3,top:{a:2,b:1}}", result("run", code, "{\"text\": \"a b A\"}"));
+        final String again = berth("run", code).err();
+        assertHas(again, "nothing changed");
+        assertHas(again, "counted 0 words");
+        assertHas(again, "berth cluster stop --dir " + cell);
+        final Said failed = tryTo("run", code, "{\"text\": 7}");
+        assertEquals(1, failed.code());
+        assertHas(failed.err(), "raise ValueError");
+    }
+
+    @Test
+    void shouldRunNodeAndChangeOnlyWhatIsGiven() throws Exception {
+        needs("node");
+        final Path code = tested("node", "pass 2", "node", "--test");
+        final Path env =
+                Files.writeString(dir.resolve("env"), "BASE_URL=x://file/\r\nTOKEN=hush\r\n");
+
+        assertEquals(
+                "{slug:a-b,url:x://flag/a-b}",
+                result(
+                        "run --env BASE_URL=x://flag/ --env-file",
+                        env,
+                        code,
+                        "{\"title\": \"A b\"}"));
+        berth("functions update node --env BASE_URL=x://new/ --code", code);
+        assertHas(berth("functions set node --label", "").out(), "nothing changed");
+        assertHas(result("invoke node --payload {}"), "x://new/untitled");
+        assertHas(result("functions describe node"), "{BASE_URL=***,TOKEN=***}");
+        berth("functions update node --unset-env BASE_URL");
+        assertHas(result("functions describe node --show-env"), "{TOKEN=hush}");
+        assertHas(berth("functions create shop/hello").err(), "'hello --tenant shop'");
+        berth("functions describe shop/hello");
+    }
+
+    @Test
+    void shouldRunAShellScriptAlsoFromABackup() throws Exception {
+        needs("curl");
+        final String checksum = result("run", tested("shell", "sha256", "./test.sh"), "abc");
+        assertHas(checksum, "{bytes:3,sha256:ba7816bf");
+
+        berth("cluster backup --to", dir.resolve("backup"));
+        berth("cluster stop");
+        FileTrees.delete(cell.resolve("node-0/data/code"));
+        berth("cluster restore --settle 0ms --from", dir.resolve("backup"));
+
+        assertEquals(checksum, result("invoke shell --payload abc"));
+    }
+
+    @Test
+    void shouldBuildAndRunJavaAndIsolateAHandler() throws Exception {
+        final Path code =
+                tested(
+                        "java",
+                        "Tests run: 2",
+                        ROOT.resolve("mvnw").toString(),
+                        "--offline",
+                        "--batch-mode",
+                        "-Dmaven.repo.local=" + repositoryWithFunctionApi(),
+                        "-Dmaven.repo.local.tail="
+                                + System.getProperty(
+                                        "localRepository",
+                                        System.getProperty("user.home") + "/.m2/repository"),
+                        "package");
+        final Path jar = code.resolve("target/iban.jar");
+
+        assertEquals("{valid:true}", result("run", code, IBAN));
+        berth("functions create apart --isolated --handler", jar + "#com.example.IbanCheck");
+        berth("functions create moved --handler", jar + "#com.example.IbanCheck");
+        assertHas(berth("functions update moved --isolated").out(), "kind is PROCESS, was HANDLER");
+        Files.delete(jar);
+        assertEquals("{valid:true}", result("invoke apart --payload", IBAN));
+        assertEquals("{valid:false}", result("invoke moved --payload", IBAN + 1));
+    }
+
+    /** As after an install; plugins are read from the repository of this build. */
+    private Path repositoryWithFunctionApi() throws IOException {
+        final String version = Files.readString(ROOT.resolve("pom.xml")).split("</?version>")[1];
+        final Path repository = dir.resolve("repository");
+        final Path parent =
+                Files.createDirectories(repository.resolve("io/berth/berth/" + version));
+        final Path api =
+                Files.createDirectories(repository.resolve("io/berth/function-api/" + version));
+        Files.copy(ROOT.resolve("pom.xml"), parent.resolve("berth-" + version + ".pom"));
+        Files.copy(
+                ROOT.resolve("function-api/pom.xml"),
+                api.resolve("function-api-" + version + ".pom"));
+        new SourceTree(ROOT.resolve("function-api/target/classes"))
+                .pack(api.resolve("function-api-" + version + ".jar"));
+        return repository;
+    }
+
+    @Test
+    void shouldRunAgainOnEachChangeAlsoAfterAMistake() throws Exception {
+        needs("python3");
+        final Path file = dir.resolve("live.py");
+        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+        final PrintStream to = new PrintStream(said, true);
+        final Thread watch =
+                new Thread(
+                        () ->
+                                BerthCommand.execute(
+                                        to,
+                                        to,
+                                        "run",
+                                        file.toString(),
+                                        "--watch",
+                                        "--dir",
+                                        cell.toString()));
+        Files.createFile(file);
+        watch.start();
+        try {
+            awaitRun(said, "no handler is found");
+            Files.writeString(file, "def handler(event, context): return (");
+            awaitRun(said, "SyntaxError");
+            Files.writeString(file, "def handler(event, context): return 'men' + 'ded'");
+            awaitRun(said, "\"mended\"");
+        } finally {
+            watch.interrupt();
+            watch.join();
+        }
+    }
+
+    private static void awaitRun(final ByteArrayOutputStream said, final String words) {
+        assertTrue(
+                Await.until(
+                        LIMIT, () -> said.toString().matches("(?s).*" + words + ".*watching.*")),
+                said::toString);
+    }
+}
