@@ -89,6 +89,9 @@ public final class LocalCode implements AutoCloseable {
     private void load(final Path path, final EntryPoint given, final Consumer<String> notes)
             throws IOException {
         final Path zip = scratch.resolve("code.zip");
+        // For Ctrl-C; the last is deleted first.
+        scratch.toFile().deleteOnExit();
+        zip.toFile().deleteOnExit();
         if (isZip(path)) {
             archive = Archive.of(path);
             final String folder = folderAround(given);

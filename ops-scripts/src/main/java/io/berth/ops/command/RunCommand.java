@@ -1,6 +1,8 @@
 package io.berth.ops.command;
 
 import io.berth.client.FunctionSettings;
+import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.EndReason;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.UserError;
@@ -10,6 +12,7 @@ import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.output.Errors;
+import io.berth.ops.output.PlainText;
 import io.berth.wire.NameText;
 import io.berth.wire.PayloadLimits;
 import java.nio.charset.StandardCharsets;
@@ -187,16 +190,22 @@ public final class RunCommand extends ReportingCommand {
         final InvokeTool.Answer answer =
                 new InvokeTool(connection.ingress(), connection.timeout())
                         .withLogTail()
-                        .invoke(tenant, name, bytes, deadline, true, 1);
+                        .invoke(tenant, name, bytes, deadline, false, 1);
         output.tell(answer.logTail());
         if (answer.result().length > 0) {
             out.writeBytes(answer.result());
             out.println();
         }
-        output.err().println(answer.toText());
+        if (answer.end() == ClientEnd.RAN) {
+            output.tell(answer.toText());
+        } else if (answer.reason() == EndReason.NO_LABELLED_WORKER) {
+            output.tell(
+                    "a worker has the runtimes that its host had when it started: install python3 or node, and start it again; 'berth workers list' shows its labels");
+        }
         writeJson(answer.toMap());
         if (!answer.returned()) {
-            throw new CheckFailed("the function did not return: " + answer.message());
+            throw new CheckFailed(
+                    "the function did not return: " + PlainText.printable(answer.message()));
         }
     }
 

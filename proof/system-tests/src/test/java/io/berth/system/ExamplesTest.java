@@ -102,6 +102,7 @@ class ExamplesTest {
         final Said failed = tryTo("run", code, "{\"text\": 7}");
         assertEquals(1, failed.code());
         assertHas(failed.err(), "raise ValueError");
+        assertHas(tryTo("run --label gpu", code).err(), "NOT_RUN(NO_LABELLED_WORKER)");
     }
 
     @Test
