@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.control.ControlException;
 import io.berth.control.ControlGate;
+import io.berth.control.Sha256;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
@@ -145,6 +146,12 @@ class ControlServerTest implements ControlServer.Restarts {
         assertEquals(403, status("POST /report", headers));
         assertEquals(403, status("POST /backup", signed(OPERATOR, "/report")));
         assertEquals(403, status("POST /report", signed(WORKER, "/report")));
+        assertEquals(
+                403,
+                status(
+                        "POST /report",
+                        String.join("\r\n", signed(OPERATOR, "/report")),
+                        "Berth-Body: added"));
     }
 
     @Test
@@ -194,5 +201,17 @@ class ControlServerTest implements ControlServer.Restarts {
         assertTrue(
                 said.get(0).startsWith("warning: TCP port " + configuration.self().ingress()),
                 said::toString);
+    }
+
+    @Test
+    void shouldGiveARouteOnlyTheBodyThatWasAnnounced() throws IOException {
+        server.route("/echo", request -> request.answer(request.body()));
+        catchUp();
+        final String head =
+                "Berth-Key: none\r\nContent-Length: 5\r\nBerth-Body: "
+                        + Sha256.of("a\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+
+        assertEquals(200, status("POST /echo", head, "", "a"));
+        assertEquals(409, status("POST /echo", head, "", "b"));
     }
 }
