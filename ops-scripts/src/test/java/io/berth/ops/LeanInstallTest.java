@@ -18,6 +18,7 @@ class LeanInstallTest {
     void shouldListWhatAnOperatorRuns() {
         assertEquals(
                 List.of(
+                        "run",
                         "cluster",
                         "functions",
                         "tenants",
@@ -27,10 +28,12 @@ class LeanInstallTest {
                         "keys",
                         "invocations",
                         "invoke",
+                        "logs",
                         "explain",
                         "top",
                         "node",
                         "worker",
+                        "front-end",
                         "doctor",
                         "help"),
                 List.copyOf(
