@@ -28,7 +28,7 @@ final class SharingMutants {
                             "slots.held(other) > held",
                             "slots.held(other) < held",
                             "not the fullest",
-                            besideTwin(33)),
+                            besideTwin(58)),
                     ofHeart(
                             "shared: starts a sandbox for each call",
                             "52",

@@ -151,9 +151,9 @@ final class SlotMutants {
                             "core.sandboxes.releaseSlot(slot); if (invocation != NONE) { "
                                     + "core.invocations.finish(invocation, end",
                             "if (end != InvocationState.CANCELLED) { "
-                                    + "core.sandboxes.releaseSlot(slot); } if (invocation != NONE) { "
-                                    + "core.invocations.finish(invocation, end",
-                            "let go without an event of its worker",
+                                    + "core.sandboxes.releaseSlot(slot); } else { state.slots.disown(slot); } "
+                                    + "if (invocation != NONE) { core.invocations.finish(invocation, end",
+                            "ended without an event of its worker",
                             random(1, 1000)),
                     ofHeart(
                             "ends a run by its own clock",
