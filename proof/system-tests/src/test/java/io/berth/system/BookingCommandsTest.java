@@ -87,6 +87,9 @@ class BookingCommandsTest {
 
             assertNull(admin.describeFunction(Fleet.TENANT, NAME).bookings());
             assertEquals(List.of(), admin.listHeldCalls());
+            assertEquals(
+                    RejectReason.UNSUPPORTED_VERSION,
+                    admin.setPerSandbox(Fleet.TENANT, NAME, 2).reason());
             assertEquals(RejectReason.UNSUPPORTED_VERSION, admin.setLease(LIMIT).reason());
             assertEquals(
                     RejectReason.UNSUPPORTED_VERSION,

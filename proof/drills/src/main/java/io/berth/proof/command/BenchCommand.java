@@ -61,6 +61,7 @@ import picocli.CommandLine.Option;
     BenchSnapshotCommand.class,
     BenchAllocCommand.class,
     BenchProcessCommand.class,
+    BenchPerSandboxCommand.class,
     BenchFrontEndCommand.class,
     HelpCommand.class
 })

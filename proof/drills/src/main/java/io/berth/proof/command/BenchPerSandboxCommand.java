@@ -1,0 +1,73 @@
+package io.berth.proof.command;
+
+import io.berth.ops.command.Checks;
+import io.berth.ops.command.Cleanup;
+import io.berth.ops.command.ReportingCommand;
+import io.berth.ops.output.Machine;
+import io.berth.ops.output.ProgressLine;
+import io.berth.ops.output.ReportText;
+import io.berth.ops.output.TextTable;
+import io.berth.proof.process.PerSandboxBench;
+import io.berth.proof.process.PerSandboxBench.Row;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code berth bench per-sandbox}. */
+@Command(
+        name = "per-sandbox",
+        description = {
+            "Measures bursts of calls that each wait 100 ms, in sandboxes that take 64 at once.",
+            "The floor has a synthetic sandbox for each call. Starts one node and one worker."
+        })
+public final class BenchPerSandboxCommand extends ReportingCommand {
+    private static final double MOST_RATIO = 1.2;
+
+    @Option(
+            names = "--calls",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Calls of a burst, 64 to 1024 (default: ${DEFAULT-VALUE}).")
+    private int calls;
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "15",
+            description =
+                    "Bursts of each function that are measured, 5 to 1000 (default: ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    @Override
+    protected void execute() {
+        Checks.range("--calls", calls, 64, 1_024);
+        Checks.range("--rounds", rounds, 5, 1_000);
+        out.println("machine: " + Machine.describe());
+        final ProgressLine progress = output.progress();
+        final PerSandboxBench bench = new PerSandboxBench(calls, progress::update);
+        final List<Row> rows;
+        try (Cleanup cleanup = new Cleanup("berth-end-per-sandbox", bench::close)) {
+            rows = bench.run(rounds);
+        } finally {
+            progress.clear();
+        }
+        TextTable.of(rows)
+                .column("function", Row::function)
+                .column("slots", row -> row.sandboxes() + "x" + row.perSandbox())
+                .column("p50 ms", row -> ReportText.tenths(row.ms()))
+                .column("ratio", row -> row.ratio().text())
+                .column("target", BenchPerSandboxCommand::verdict)
+                .column("counted MB", Row::countedMb)
+                .column("private MB", Row::privateMb)
+                .print(out);
+        writeJson(Map.of("machine", Machine.describe(), "calls", calls, "rows", rows));
+    }
+
+    private static String verdict(final Row row) {
+        if (row.perSandbox() == 1) {
+            return "-";
+        }
+        return MOST_RATIO + (row.ratio().median() <= MOST_RATIO ? " met" : " MISSED");
+    }
+}

@@ -1,0 +1,174 @@
+package io.berth.proof.process;
+
+import io.berth.bench.latency.PairedRatio;
+import io.berth.client.AdminClient;
+import io.berth.client.BerthClient;
+import io.berth.client.FunctionInfo;
+import io.berth.client.FunctionSettings;
+import io.berth.client.InvocationFuture;
+import io.berth.client.InvokeClientContext;
+import io.berth.client.protocol.ClientSettings;
+import io.berth.code.FunctionRuntime;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.proof.harness.Harness;
+import io.berth.proof.watch.ProcFiles;
+import io.berth.worker.process.ProcessSettings;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A burst of calls that wait: in few shared sandboxes, beside a synthetic sandbox for each. */
+public final class PerSandboxBench extends Harness {
+    private static final String TENANT = "bench";
+    private static final int SLOTS = AdminClient.MAX_PER_SANDBOX;
+    private static final int MEMORY_MB = 128;
+    private static final int WARM_UP_ROUNDS = 8;
+
+    /** Microseconds, which is JSON too. */
+    private static final byte[] WAIT = "100000".getBytes(StandardCharsets.US_ASCII);
+
+    private static final String PYTHON =
+            "import time\ndef handler(us, context):\n    time.sleep(us / 1e6)\n";
+    private static final String NODE =
+            "exports.handler = (us) => new Promise((done) => setTimeout(done, us / 1000));";
+
+    private final int calls;
+    private final List<Subject> subjects = new ArrayList<>();
+    private BerthClient client;
+
+    /**
+     * What was measured of one function.
+     *
+     * @param ms median from the first call of a burst to its last result.
+     * @param ratio to the first row.
+     * @param countedMb what its sandboxes take of the worker's memory for sandboxes.
+     * @param privateMb what their processes hold after a burst; a synthetic sandbox has none.
+     */
+    public record Row(
+            String function,
+            int sandboxes,
+            int perSandbox,
+            double ms,
+            PairedRatio ratio,
+            long countedMb,
+            long privateMb) {}
+
+    private record Subject(String name, int perSandbox, long privateMb) {}
+
+    public PerSandboxBench(final int calls, final Consumer<String> steps) {
+        super(steps);
+        this.calls = calls;
+    }
+
+    /** The functions take turns; those of a language only where it is installed. */
+    public List<Row> run(final int rounds) {
+        start(
+                new LocalClusterContext()
+                        .nodes(1)
+                        .workers(1)
+                        .workerMaxSandboxes(4 * calls)
+                        .workerMemoryMb(4 * calls * MEMORY_MB));
+        setTenant(TENANT, 10 * calls);
+        client =
+                own(
+                        BerthClient.connect(
+                                new InvokeClientContext()
+                                        .ingressEndpoints(cluster().ingress())
+                                        .settings(
+                                                ClientSettings.defaults()
+                                                        .withSlots(
+                                                                ClientSettings.MAX_SLOTS, calls))));
+        add(function("floor"), 1);
+        add(function("synthetic"), SLOTS);
+        addScript("node", FunctionRuntime.NODE, "app.js", NODE);
+        addScript("python3", FunctionRuntime.PYTHON, "app.py", PYTHON);
+        final double[][] ms = new double[subjects.size()][rounds];
+        for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
+            step("%d rounds to go", rounds - round);
+            for (int i = 0; i < subjects.size(); i++) {
+                ms[i][Math.max(0, round)] = burstMs(subjects.get(i).name);
+            }
+        }
+        return IntStream.range(0, subjects.size())
+                .mapToObj(i -> row(subjects.get(i), ms[i], ms[0]))
+                .toList();
+    }
+
+    private static FunctionSettings function(final String name) {
+        return provisioned(TENANT, name, 0).with(s -> s.memoryMb = MEMORY_MB);
+    }
+
+    private void addScript(
+            final String program,
+            final FunctionRuntime runtime,
+            final String file,
+            final String source) {
+        if (!ProcessSettings.onPath(program).isEmpty()) {
+            add(
+                    ProcessFunctions.script(cluster(), function(program), runtime, file, source),
+                    SLOTS);
+        }
+    }
+
+    private void add(final FunctionSettings function, final int perSandbox) {
+        final String name = function.name();
+        final int sandboxes = (calls + perSandbox - 1) / perSandbox;
+        final long bytesBefore = privateBytes();
+        step("starting %d sandboxes of %s", sandboxes, name);
+        createFunction(function);
+        operator().setPerSandbox(TENANT, name, perSandbox);
+        createFunction(
+                function.with(
+                        s -> {
+                            s.provisionedConcurrency = sandboxes;
+                            s.reservedConcurrency = (long) sandboxes * perSandbox;
+                        }));
+        await(
+                "the sandboxes of " + name,
+                () -> operator().describeFunction(TENANT, name).idle() >= sandboxes);
+        burstMs(name);
+        subjects.add(
+                new Subject(name, perSandbox, Math.max(0, privateBytes() - bytesBefore) >> 20));
+    }
+
+    private long privateBytes() {
+        return cluster()
+                .worker(0)
+                .identity()
+                .flatMap(worker -> ProcessHandle.of(worker.pid()))
+                .stream()
+                .flatMap(ProcessHandle::descendants)
+                .mapToLong(process -> new ProcFiles(process.pid()).status().anonymous())
+                .sum();
+    }
+
+    private double burstMs(final String name) {
+        final String function = TENANT + "/" + name;
+        final long fromNs = System.nanoTime();
+        for (final InvocationFuture call :
+                Stream.generate(() -> client.invoke(function, WAIT)).limit(calls).toList()) {
+            if (!call.join().isOk()) {
+                throw new CheckFailed(call.join().toString());
+            }
+        }
+        return (System.nanoTime() - fromNs) / 1e6;
+    }
+
+    private Row row(final Subject subject, final double[] ms, final double[] floorMs) {
+        final FunctionInfo function = operator().describeFunction(TENANT, subject.name);
+        final int sandboxes = function.idle() + function.busy();
+        return new Row(
+                subject.name,
+                sandboxes,
+                subject.perSandbox,
+                PairedRatio.of(Arrays.stream(ms)).median(),
+                PairedRatio.of(ms, floorMs),
+                (long) sandboxes * MEMORY_MB,
+                subject.privateMb);
+    }
+}

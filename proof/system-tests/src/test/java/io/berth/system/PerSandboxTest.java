@@ -1,0 +1,92 @@
+package io.berth.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.berth.client.BerthClient;
+import io.berth.client.FunctionInfo;
+import io.berth.client.InvocationFuture;
+import io.berth.client.InvocationInfo;
+import io.berth.client.InvokeOptions;
+import io.berth.client.protocol.EndReason;
+import io.berth.code.FunctionRuntime;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.proof.harness.Harness;
+import io.berth.proof.process.ProcessFunctions;
+import io.berth.worker.process.ProcessSettings;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Calls that share a process of Python, on a real cell. */
+@Tag("long")
+@Timeout(300)
+class PerSandboxTest {
+    private static final String NAME = "shared";
+
+    /** Three calls must meet in one process, which says so from then on. */
+    private static final String SOURCE =
+            """
+            import threading
+            marked, never = threading.Event(), threading.Event()
+            three = threading.Barrier(3)
+            def handler(event, context):
+                if event != "ask":
+                    three.wait()
+                    marked.set()
+                if event == "hang":
+                    never.wait()
+                return marked.is_set()
+            """;
+
+    @Test
+    void shouldAnswerACancelAtOnceAndKeepItsSlotUntilTheProcessEnds() {
+        assumeFalse(ProcessSettings.onPath("python3").isEmpty(), "python3 is not installed");
+        try (Harness cell = new Harness(step -> {})) {
+            final LocalCluster cluster = cell.start(new LocalClusterContext().nodes(1).workers(1));
+            final AdminSession operator = cell.operator();
+            final BerthClient client = cell.own(BerthClient.connect(cluster.ingress()));
+            cell.createFunction(
+                    ProcessFunctions.script(
+                            cluster,
+                            Harness.synthetic(Fleet.TENANT, NAME, Duration.ofMinutes(10), 3, 10),
+                            FunctionRuntime.PYTHON,
+                            "app.py",
+                            SOURCE));
+            operator.setPerSandbox(Fleet.TENANT, NAME, 4);
+            final InvocationFuture first = call(client, "hang");
+            final InvocationFuture second = call(client, "hang");
+            assertEquals("true", call(client, "meet").join().text());
+            cell.await("two calls", () -> operator.status().inFlight() == 2);
+            final List<InvocationInfo> hanging = operator.listInvocations();
+
+            operator.cancelInvocation(hanging.get(0).invocationId());
+            cell.await("the answer", () -> first.isDone() || second.isDone());
+            assertEquals("false", call(client, "ask").join().text(), "in another process");
+            cell.await("it to be idle", () -> operator.status().sandboxesIdle() == 1);
+            final FunctionInfo shown = operator.describeFunction(Fleet.TENANT, NAME);
+            assertEquals(
+                    List.of(4, 2, 1), List.of(shown.perSandbox(), shown.inFlight(), shown.busy()));
+            assertNotEquals(first.isDone(), second.isDone(), "the other goes on");
+
+            operator.cancelInvocation(hanging.get(1).invocationId());
+            assertEquals(EndReason.CANCELLED, first.join().reason());
+            assertEquals(EndReason.CANCELLED, second.join().reason());
+            cell.await("the process to end", () -> cell.worker(cluster.worker(0)).sandboxes() == 1);
+            assertEquals(0, operator.status().inFlight());
+        }
+    }
+
+    private static InvocationFuture call(final BerthClient client, final String event) {
+        return client.invoke(
+                Fleet.TENANT + "/" + NAME,
+                ('"' + event + '"').getBytes(StandardCharsets.UTF_8),
+                InvokeOptions.defaults().withMayBook(false).withDeadline(Duration.ofMinutes(4)));
+    }
+}
