@@ -170,6 +170,14 @@ public final class AdminVersions {
     static Page pageOf(final VersionPageDecoder page) {
         final List<Qualifier> items = new ArrayList<>();
         page.qualifiers().forEach(one -> items.add(RecordFields.read(Qualifier.class, one)));
-        return RecordFields.read(Page.class, page, items);
+        return new Page(
+                page.reason(),
+                page.functionId(),
+                page.revision(),
+                page.nextCursor(),
+                page.nextVersion(),
+                page.formerCode(),
+                page.document(),
+                items);
     }
 }

@@ -1,0 +1,88 @@
+package io.berth.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.client.InvocationResult;
+import io.berth.client.protocol.EndReason;
+import io.berth.ops.Await;
+import io.berth.ops.BerthCommand;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.cluster.Signal;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The commands for versions on a real cell, beside a client that books. */
+@Tag("long")
+@Timeout(180)
+class VersionsTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    /** With a qualifier it is longer than a name may be. */
+    private static final String NAME = "f".repeat(64);
+
+    private Fleet fleet;
+
+    @Test
+    void shouldShiftCallsBetweenVersionsAndBackOverARestart() {
+        try (Fleet started = Fleet.start(new LocalClusterContext().nodes(1).workers(1))) {
+            fleet = started;
+            berth(0, "create @ --memory 64 --reserved 2", "has version 1");
+            berth(1, "rollback @", "nothing to go back to");
+            berth(0, "publish @ --alias live", "@:live goes to version 1");
+            berth(0, "set @ --memory 96", "memoryMb is 96");
+            berth(1, "alias @ live 2", "no published version 2");
+            berth(0, "publish @", "published as @:2");
+            berth(0, "publish @", "has not changed since @:2");
+            assertEquals(0, toSecond(100));
+            berth(0, "alias @ live 1 2=10%", "1 (90%) and 2 (10%)");
+            assertTrue(Await.until(LIMIT, () -> toSecond(20) > 0));
+            assertEquals(100, toSecond(1_000), 5);
+            assertTrue(Await.until(LIMIT, () -> fleet.status().bookings().laterRuns() > 0));
+            berth(1, "delete @:2", "aliases elsewhere: live");
+            berth(1, "set @:2 --memory 1", "only 'set --provisioned'");
+            berth(0, "set @:2 --provisioned 1", "provisionedRequested is 1");
+            berth(1, "alias @ live --provisioned 2", "more sandboxes than calls");
+            fleet.restartNodes(Signal.TERM);
+            berth(0, "versions @", "1 (90%) and 2 (10%)");
+            berth(0, "rollback @:live", "goes to version 1");
+            assertTrue(Await.until(LIMIT, () -> toSecond(100) == 0));
+            berth(0, "rollback @", "memoryMb is 64, was 96");
+            berth(0, "rollback @ --to 2", "memoryMb is 96, was 64");
+            berth(0, "delete @:2", "is deleted");
+            berth(0, "delete @:live", "is deleted");
+            assertTrue(Await.until(LIMIT, () -> call().reason() == EndReason.UNKNOWN_FUNCTION));
+            fleet.assertSound();
+        }
+    }
+
+    private InvocationResult call() {
+        return fleet.invoke(NAME + ":live", Duration.ZERO, LIMIT).join();
+    }
+
+    /** Of so many calls, those that version 1 has not answered. */
+    private int toSecond(final int calls) {
+        return (int)
+                Stream.generate(this::call)
+                        .limit(calls)
+                        .filter(result -> !result.isOk() || result.version() != 1)
+                        .count();
+    }
+
+    private void berth(final int exitCode, final String command, final String part) {
+        final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        final PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        final String line =
+                "functions %s --tenant %s --ingress %s"
+                        .formatted(
+                                command.replace("@", NAME), Fleet.TENANT, fleet.cluster.ingress());
+        assertEquals(exitCode, BerthCommand.execute(out, out, line.split(" ")), printed::toString);
+        assertTrue(printed.toString().contains(part.replace("@", NAME)), printed::toString);
+    }
+}
