@@ -423,6 +423,7 @@
       <field name="recordIndex" id="2" type="int32" description="index of the function"/>
       <field name="bookingMode" id="3" type="int32" description="as BookingMode"/>
       <field name="moreSlots" id="4" type="uint8" description="slots of a sandbox beyond the first"/>
+      <field name="deployedAtNs" id="5" type="int64" description="timestamp of the entry that deployed what it runs"/>
     </group>
   </sbe:message>
   <sbe:message name="BookingWorkers" id="19" sinceVersion="2" description="What the records of workers lack: those that take bookings">
@@ -471,7 +472,6 @@
     <field name="provisioned" id="6" type="int32" description="of a version: sandboxes kept started, without those of aliases"/>
     <field name="revision" id="7" type="int64" description="changes of the function, its versions and aliases"/>
     <field name="lastChange" id="8" type="int64" description="correlation id of the last change that named a revision"/>
-    <field name="changedAtNs" id="9" type="int64" description="timestamp of the entry that deployed what it runs"/>
     <field name="formerKind" id="10" type="int32" description="what it ran before that, as SandboxKind; 0: nothing"/>
     <field name="formerMemoryMb" id="11" type="int32" description="memory of a sandbox then"/>
     <field name="formerTimeoutNs" id="12" type="int64" description="time limit then"/>

@@ -9,6 +9,7 @@ import io.berth.placement.VersionMessages.Guard;
 import io.berth.placement.VersionMessages.ListVersions;
 import io.berth.placement.VersionMessages.VersionPage;
 import io.berth.placement.state.DeploymentTable;
+import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.VersionIndex;
@@ -173,7 +174,7 @@ final class VersionOperators {
                             Qualifier.nameOf(index.number(v)),
                             Route.to(index.number(v)),
                             core.versions.ownProvisioned(v),
-                            deployments.get(index.deployment(v), DeploymentTable.CHANGED_AT_NS),
+                            state.functions.get(v, FunctionTable.DEPLOYED_AT_NS),
                             core.versions.hasFormer(v)));
         }
         for (int a = index.aliasesOf.first(base); a != NONE; a = index.aliasesOf.next(a)) {

@@ -36,8 +36,11 @@ final class Versions {
         if (!state.level.isAtLeast(2)) {
             return;
         }
+        functions.set(function, FunctionTable.DEPLOYED_AT_NS, state.time.timestampNs());
+        if (functions.get(function, FunctionTable.KIND) == SandboxKind.NONE.value()) {
+            return; // it is new
+        }
         final int row = index.deployment(function);
-        deployments.set(row, DeploymentTable.CHANGED_AT_NS, state.time.timestampNs());
         deployments.set(
                 row, DeploymentTable.FORMER_KIND, functions.get(function, FunctionTable.KIND));
         deployments.set(

@@ -17,6 +17,7 @@ import io.berth.placement.OperatorPages.FunctionPage;
 import io.berth.placement.OperatorPages.WorkerPage;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.Preface;
+import io.berth.placement.VersionMessages.FunctionRoute;
 import io.berth.placement.WorkerMessages.StartSandbox;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CellBookingsDecoder;
@@ -26,6 +27,7 @@ import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PlacedDecoder;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.RoutesChangedDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.schemas.protocol.StatusReplyDecoder;
@@ -493,5 +495,28 @@ class EgressPublisherTest {
                 new StatusReplyDecoder()
                         .wrapAndApplyHeader(sessions.sent.get(2), 0, head)
                         .egressNumber());
+    }
+
+    @Test
+    void shouldTellOfAChangedAliasOnceAndOnlyThoseWhoHaveResolvedOne() {
+        publisher.onPeerVersion(SESSION, 2);
+        publisher.onPeerVersion(SESSION + 1, 2);
+        say(FunctionRoute.class, SESSION, 1, 11, 0, 10, 1, 0, 0, RejectReason.NONE);
+        say(FunctionRoute.class, SESSION + 1, 1, 11, 0, 0, 1, 0, 0, RejectReason.NONE);
+        sessions.sentTo.clear();
+        List.of(20L, 10L, 10L).forEach(publisher::routesChanged);
+        assertEquals(List.of(SESSION), sessions.sentTo);
+        assertEquals(10, decoded(new RoutesChangedDecoder()).functionId());
+        assertEquals(2, decoded(new RoutesChangedDecoder()).egressNumber());
+    }
+
+    @Test
+    void shouldNameNoProcessToAReleasedWorker() {
+        final StartSandbox start =
+                Messages.message(
+                        StartSandbox.class, OutputArguments.of(StartSandbox.class, SESSION));
+        start.kind = SandboxKind.PROCESS;
+        publisher.send(start);
+        assertEquals(SandboxKind.NONE, decoded(new StartSandboxDecoder()).kind());
     }
 }

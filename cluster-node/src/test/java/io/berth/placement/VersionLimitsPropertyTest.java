@@ -98,7 +98,7 @@ class VersionLimitsPropertyTest {
             finish();
             final PlacementState state = cell.machine.state();
             assertEquals(
-                    List.of(1, 1, 0),
+                    List.of(1, 0, 0),
                     List.of(
                             state.functions.size(),
                             state.deployments.size(),

@@ -24,9 +24,6 @@ public final class DeploymentTable extends RecordTable {
     /** Correlation id of the last change that named a revision. */
     public static final LongColumn LAST_CHANGE = ROW.word("lastChange");
 
-    /** Timestamp of the entry that deployed what it runs. */
-    public static final LongColumn CHANGED_AT_NS = ROW.word("changedAtNs");
-
     /** What it ran before that, as SandboxKind; 0: nothing. */
     public static final IntColumn FORMER_KIND = ROW.int32("formerKind");
 

@@ -236,6 +236,9 @@ public final class FunctionTable extends RecordTable {
     /** Slots of a sandbox beyond the first. */
     public static final IntColumn MORE_SLOTS = ROW.bits("moreSlots", 6);
 
+    /** Timestamp of the entry that deployed what it runs; 0: not known. */
+    public static final LongColumn DEPLOYED_AT_NS = ROW.word("deployedAtNs");
+
     static {
         ROW.derived();
     }
@@ -255,7 +258,7 @@ public final class FunctionTable extends RecordTable {
     /** Bookings that are not open any more: no further run begins in their slots. */
     public static final IntColumn ENDING = ROW.bits(21);
 
-    /** Its record of {@link DeploymentTable}; none where it is unchanged since feature level 1. */
+    /** Its record of {@link DeploymentTable}; none before it is needed. */
     static final IntColumn DEPLOYMENT = ROW.index();
 
     /** Of a published version: its function. */
@@ -267,10 +270,11 @@ public final class FunctionTable extends RecordTable {
     /** Sum of {@link #ENDING} over its published versions. */
     public static final IntColumn VERSIONS_ENDING = ROW.bits(21);
 
+    // A version has no versions: ends and links of their list share bits.
     static final IntColumn VERSION_HEAD = ROW.index();
     static final IntColumn VERSION_TAIL = ROW.index();
-    static final IntColumn VERSION_PREVIOUS = ROW.index();
-    static final IntColumn VERSION_NEXT = ROW.index();
+    static final IntColumn VERSION_PREVIOUS = VERSION_TAIL;
+    static final IntColumn VERSION_NEXT = VERSION_HEAD;
     static final IntColumn ALIAS_HEAD = ROW.index();
     static final IntColumn ALIAS_TAIL = ROW.index();
 
@@ -300,7 +304,7 @@ public final class FunctionTable extends RecordTable {
 
     /** After a function come its versions, the oldest first, deleted ones too; then -1. */
     public int nextVersion(final int function) {
-        return get(function, isVersion(function) ? VERSION_NEXT : VERSION_HEAD);
+        return get(function, VERSION_NEXT);
     }
 
     /** Adds to a sum over the versions of a function, if this is one of them. */
