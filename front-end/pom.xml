@@ -11,6 +11,7 @@
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

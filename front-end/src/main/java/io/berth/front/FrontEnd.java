@@ -4,12 +4,14 @@ import io.berth.config.BackgroundThread;
 import io.berth.front.access.KeyGate;
 import io.berth.front.access.LoopbackGate;
 import io.berth.front.cell.CellClients;
+import io.berth.front.control.ControlPlane;
 import io.berth.front.http.Gate;
 import io.berth.front.http.HttpServer;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.Streams;
+import io.berth.front.url.UrlRoutes;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import java.io.IOException;
@@ -45,6 +47,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
         new InvokeRoutes(invoker, streams, settings.calls(), cell::has).addTo(routes);
 
+        final ControlPlane control = new ControlPlane(cell);
+        control.addTo(routes);
+        new UrlRoutes(control.urls(), invoker, streams, settings.calls()).addTo(routes);
         HealthRoutes.add(routes, this);
         return routes;
     }

@@ -85,7 +85,7 @@ public final class Routes {
     }
 
     /** Its threads are there only while there is work. */
-    static Executor pool(final String name, final int threads) {
+    public static Executor pool(final String name, final int threads) {
         final ThreadPoolExecutor pool =
                 new ThreadPoolExecutor(
                         threads,

@@ -20,6 +20,7 @@ enum Targets {
             ConfigurationTarget.class,
             ConfigurationTarget::fuzzerTestOneInput,
             Seeds::configurations),
+    URL_ANSWER(UrlAnswerTarget.class, UrlAnswerTarget::fuzzerTestOneInput, UrlAnswerTarget::seeds),
     KEY_FILE(KeyFileTarget.class, KeyFileTarget::fuzzerTestOneInput, Seeds::keyFiles),
     ACCESS(AccessTarget.class, AccessTarget::fuzzerTestOneInput, AccessTarget::seeds),
     HTTP(HttpTarget.class, HttpTarget::fuzzerTestOneInput, HttpTarget::seeds),

@@ -1,0 +1,171 @@
+package io.berth.front.control;
+
+import io.berth.client.AdminClient;
+import io.berth.client.AdminReply;
+import io.berth.client.AdminVersions;
+import io.berth.client.FunctionInfo;
+import io.berth.client.FunctionSettings;
+import io.berth.client.FunctionVersions;
+import io.berth.front.cell.CellClients;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.LambdaError;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.wire.NameText;
+import io.berth.wire.Qualifier;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Reads functions from the cell and changes them. A change and its notes take effect together, and
+ * only if nobody has changed the function since it was read; else it is planned again. Blocks; any
+ * thread.
+ */
+final class Catalog {
+    private static final int ATTEMPTS = 20;
+    private static final long PAUSE_NS = 5_000_000;
+
+    /** What the cell is asked to do. */
+    interface Change {
+        Change NOTES = AdminVersions::setDocument;
+
+        AdminReply make(AdminVersions cell, FunctionVersions read);
+
+        static Change deploy(final FunctionSettings settings) {
+            return (cell, read) -> cell.deploy(read, settings);
+        }
+    }
+
+    final CellClients cell;
+    final Documents documents;
+
+    private final Consumer<FunctionName> onChange;
+
+    /**
+     * Changes of one function through this front end take turns, so that few are planned in vain.
+     */
+    private final Object[] turns = Stream.generate(Object::new).limit(64).toArray();
+
+    Catalog(
+            final CellClients cell,
+            final Documents documents,
+            final Consumer<FunctionName> onChange) {
+        this.cell = cell;
+        this.documents = documents;
+        this.onChange = onChange;
+    }
+
+    StoredFunction read(final FunctionName name) {
+        if (!NameText.isPossible(name.name())) {
+            throw name.notFound();
+        }
+        final FunctionVersions versions =
+                cell.ask(admin -> admin.versions().read(name.tenant(), name.name()));
+        // Notes of what was deleted go with the next change.
+        return new StoredFunction(
+                name,
+                versions,
+                documents
+                        .notes(versions)
+                        .retain(versions.qualifiers().stream().map(Qualifier::name).toList()));
+    }
+
+    /** Of the version that the qualifier leads to first. */
+    FunctionInfo describe(final StoredFunction function) {
+        final String name = function.versions().nameOf(function.qualifier().route().version());
+        final FunctionInfo info =
+                cell.ask(admin -> admin.describeFunction(function.name().tenant(), name));
+        if (info == null) {
+            throw function.name().notFound();
+        }
+        return info;
+    }
+
+    /** The functions and versions of a tenant whose names Lambda's API can say. */
+    List<FunctionSettings> list(final String tenant) {
+        return cell.ask(AdminClient::listFunctions).stream()
+                .map(FunctionInfo::settings)
+                .filter(
+                        one ->
+                                one.tenant().equals(tenant)
+                                        && one.name().matches("[\\w.-]+(:[0-9]+)?"))
+                .toList();
+    }
+
+    /**
+     * @param plan checks, edits the notes, and says what else is to change; it may run several
+     *     times.
+     * @return the number of the newest version.
+     */
+    int change(final FunctionName name, final Function<StoredFunction, Change> plan) {
+        synchronized (
+                turns[Math.floorMod(Objects.hash(name.tenant(), name.name()), turns.length)]) {
+            for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+                final AdminReply reply = attempt(name, plan);
+                if (reply.reason() != RejectReason.ALREADY_EXISTS) {
+                    finish(name, reply);
+                    return reply.version();
+                }
+                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(attempt * PAUSE_NS));
+            }
+        }
+        throw inProgress(name);
+    }
+
+    private AdminReply attempt(
+            final FunctionName name, final Function<StoredFunction, Change> plan) {
+        final StoredFunction function = read(name);
+        final Change change = plan.apply(function);
+        final FunctionVersions read =
+                function.versions().withDocument(documents.store(name.tenant(), function.notes()));
+        return cell.ask(admin -> change.make(admin.versions(), read));
+    }
+
+    void delete(final FunctionName name) {
+        read(name).existing();
+        finish(name, cell.ask(admin -> admin.deleteFunction(name.tenant(), name.name())));
+    }
+
+    static LambdaError inProgress(final FunctionName name) {
+        return LambdaError.conflict(
+                "The operation cannot be performed at this time. An update is in progress for resource: "
+                        + name.arn());
+    }
+
+    private void finish(final FunctionName name, final AdminReply reply) {
+        if (reply.isDone()) {
+            onChange.accept(name);
+            return;
+        }
+        throw switch (reply.reason()) {
+            case UNKNOWN_FUNCTION -> name.notFound();
+            case RESERVED_TOO_HIGH ->
+                    LambdaError.invalidParameter(
+                            "Specified ReservedConcurrentExecutions for function decreases account's UnreservedConcurrentExecution "
+                                    + "below its minimum value of ["
+                                    + cell.ask(AdminClient::policy).settings().unreservedFloor()
+                                    + "].");
+            case PROVISIONED_TOO_HIGH ->
+                    LambdaError.invalidParameter(
+                            "The provisioned concurrency of all versions may not exceed the function's reserved concurrency, "
+                                    + "or the account's limit.");
+            case TOO_MANY_FUNCTIONS, TOO_MANY_TENANTS, TOO_MANY_LABELS ->
+                    new LambdaError(
+                            400,
+                            "CodeStorageExceededException",
+                            "No room in the cell (%s). A function has at most %s versions and %s aliases."
+                                    .formatted(
+                                            reply.reason(),
+                                            Qualifier.MAX_VERSIONS,
+                                            Qualifier.MAX_ALIASES));
+            case INVALID_ARGUMENT ->
+                    LambdaError.invalidParameter(
+                            "The cell does not take this name or value for " + name.arn());
+            default -> LambdaError.service("The cell has refused the change: " + reply.reason());
+        };
+    }
+}

@@ -1,0 +1,102 @@
+package io.berth.front.control;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.code.Archive;
+import io.berth.code.BadCode;
+import io.berth.front.http.Json;
+import io.berth.front.http.LambdaError;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.agrona.IoUtil;
+
+/** A request that may bring a zip. The zip goes to a temporary file as it is decoded. */
+final class CodeUpload implements AutoCloseable {
+    /** Lambda's limit: the largest zip in base64, and some settings. */
+    static final int MAX_BODY = 70_167_211;
+
+    /** All but the zip becomes a tree, which takes many times the bytes of its text. */
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper(
+                    JsonFactory.builder()
+                            .streamReadConstraints(
+                                    StreamReadConstraints.builder()
+                                            .maxTokenCount(4_096)
+                                            .maxStringLength(32 << 10)
+                                            .build())
+                            .build());
+
+    private Path file;
+
+    Input read(final byte[] body) {
+        try (JsonParser parser = MAPPER.createParser(body)) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                throw LambdaError.invalidContent("The request body must be a JSON object.");
+            }
+            return new Input(object(parser));
+        } catch (final JsonProcessingException
+                | CharConversionException
+                | IllegalArgumentException ex) {
+            throw LambdaError.invalidContent(
+                    "Could not parse request body into json: " + ex.getMessage());
+        } catch (final IOException ex) {
+            throw Documents.failure(ex);
+        }
+    }
+
+    private ObjectNode object(final JsonParser parser) throws IOException {
+        final ObjectNode object = Json.object();
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            final JsonToken token = parser.nextToken();
+            if (name.equals("ZipFile") && token == JsonToken.VALUE_STRING && file == null) {
+                file = Files.createTempFile("berth-upload", ".zip");
+                try (OutputStream out = Files.newOutputStream(file)) {
+                    parser.readBinaryValue(out);
+                }
+            } else if (name.equals("Code") && token == JsonToken.START_OBJECT) {
+                object.set(name, object(parser));
+            } else {
+                object.set(name, MAPPER.readTree(parser));
+            }
+        }
+        return object;
+    }
+
+    /**
+     * @param code the part of the request that says where the code is.
+     */
+    Archive archive(final Input code) {
+        code.refuse("S3Bucket", "S3Key", "ImageUri", "SourceKMSKeyArn");
+        if (file == null) {
+            throw LambdaError.invalidParameter("Please provide a source for function code.");
+        }
+        try {
+            if (Files.size(file) > Archive.MOST_BYTES) {
+                throw new LambdaError(
+                        413,
+                        "RequestEntityTooLargeException",
+                        "Zipped size must be smaller than " + Archive.MOST_BYTES + " bytes");
+            }
+            return Archive.of(file);
+        } catch (final BadCode ex) {
+            throw LambdaError.invalidParameter("Could not unzip uploaded file: " + ex.getMessage());
+        } catch (final IOException ex) {
+            throw Documents.failure(ex);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (file != null) {
+            IoUtil.delete(file.toFile(), true);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.berth.front.control;
+
+import io.berth.client.transport.KeyFinder;
+import io.berth.code.CodeClient;
+import io.berth.front.cell.CellClients;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Response;
+import io.berth.front.http.Routes;
+import io.berth.front.url.FunctionUrl;
+import io.berth.front.url.UrlDirectory;
+import io.berth.front.url.UrlSettings;
+import io.berth.wire.Qualifier;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** All routes of the control plane. Nothing is connected before the first request. */
+public final class ControlPlane {
+    private final Catalog catalog;
+    private final UrlDirectory urls;
+
+    public ControlPlane(final CellClients cell) {
+        urls = new UrlDirectory(this::findUrl);
+        catalog =
+                new Catalog(
+                        cell,
+                        new Documents(
+                                new CodeClient(
+                                        cell.ingress(), () -> KeyFinder.find(cell.ingress()))),
+                        urls::forget);
+    }
+
+    /** The function URLs that it has made. */
+    public UrlDirectory urls() {
+        return urls;
+    }
+
+    private UrlSettings findUrl(final FunctionUrl url) {
+        return new UrlConfigRoutes(catalog).find(url);
+    }
+
+    public void addTo(final Routes routes) {
+        new FunctionRoutes(catalog).addTo(routes);
+        new AliasRoutes(catalog).addTo(routes);
+        new ConcurrencyRoutes(catalog).addTo(routes);
+        new TagRoutes(catalog).addTo(routes);
+        new PolicyRoutes(catalog).addTo(routes);
+        new UrlConfigRoutes(catalog).addTo(routes);
+        addAbsent(routes);
+    }
+
+    /** Tools read these of every function. There are none, and none can be made. */
+    private void addAbsent(final Routes routes) {
+        final String signing = "/2020-06-30/functions/{name}/code-signing-config";
+        final String events = "/2019-09-25/functions/{name}/event-invoke-config";
+        final String sources = "/2015-03-31/event-source-mappings";
+        final String layers = "/2018-10-31/layers";
+        routes.addBlocking(
+                "GET",
+                signing,
+                request ->
+                        Response.json(
+                                200,
+                                Map.of(
+                                        "FunctionName",
+                                        catalog.read(FunctionName.of(request))
+                                                .existing()
+                                                .name()
+                                                .name())));
+        routes.add(
+                "GET",
+                events,
+                request -> {
+                    final FunctionName name = FunctionName.of(request);
+                    throw LambdaError.notFound(
+                            "The function "
+                                    + (name.isLatest()
+                                                    ? name.withQualifier(Qualifier.LATEST)
+                                                    : name)
+                                            .arn()
+                                    + " doesn't have an EventInvokeConfig");
+                });
+        Map.of(
+                        events + "/list",
+                        "FunctionEventInvokeConfigs",
+                        sources,
+                        "EventSourceMappings",
+                        layers,
+                        "Layers")
+                .forEach(
+                        (path, field) ->
+                                routes.addBlocking(
+                                        "GET",
+                                        path,
+                                        request -> Response.json(200, Map.of(field, List.of()))));
+        Map.of(
+                        signing,
+                        "Code signing",
+                        events,
+                        "An EventInvokeConfig",
+                        sources,
+                        "An event source mapping",
+                        layers,
+                        "A layer")
+                .forEach(
+                        (path, what) ->
+                                routes.add(
+                                                "*",
+                                                path + "/*",
+                                                request ->
+                                                        CompletableFuture.failedFuture(
+                                                                LambdaError.unsupported(what)))
+                                        .maxBody(CodeUpload.MAX_BODY));
+    }
+}

@@ -1,0 +1,147 @@
+package io.berth.front.control;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.client.FunctionSettings;
+import io.berth.client.FunctionVersions;
+import io.berth.code.Archive;
+import io.berth.code.BadCode;
+import io.berth.code.CodeClient;
+import io.berth.code.Deployment;
+import io.berth.code.Manifest;
+import io.berth.control.ControlException;
+import io.berth.front.http.Chunks;
+import io.berth.front.http.Json;
+import io.berth.front.http.LambdaError;
+import io.berth.schemas.protocol.SandboxKind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.CloseHelper;
+
+/**
+ * Archives, manifests and notes on the nodes. They never change, so small ones are kept. Any
+ * thread.
+ */
+final class Documents {
+    private static final int MOST_KEPT = 2_048;
+    private static final int LARGEST_KEPT = 8 << 10;
+    private static final int CHUNK = 256 << 10;
+
+    private final CodeClient nodes;
+    private final Map<String, byte[]> kept = new ConcurrentHashMap<>();
+
+    private interface Access<T> {
+        T run() throws IOException;
+    }
+
+    Documents(final CodeClient nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Null where the function runs in no process. */
+    Manifest manifest(final FunctionSettings function) {
+        return function.kind() == SandboxKind.PROCESS
+                ? access(() -> Manifest.parse(get(function.tenant(), function.code())))
+                : null;
+    }
+
+    ObjectNode notes(final FunctionVersions function) {
+        return function.document().isEmpty()
+                ? Json.object()
+                : objectOf(access(() -> get(function.tenant(), function.document())));
+    }
+
+    /** Any owner of the tenant can store any bytes: what is no object counts as empty. */
+    static ObjectNode objectOf(final byte[] json) {
+        try {
+            return Json.MAPPER.readTree(json) instanceof final ObjectNode object
+                    ? object
+                    : Json.object();
+        } catch (final IOException ex) {
+            return Json.object();
+        }
+    }
+
+    /**
+     * @return their digest; empty where there are none.
+     */
+    String store(final String tenant, final ObjectNode notes) {
+        return notes.isEmpty() ? "" : access(() -> nodes.put(tenant, Json.bytes(notes)));
+    }
+
+    FunctionSettings store(
+            final FunctionSettings settings, final Manifest manifest, final Archive archive) {
+        return access(() -> Deployment.store(nodes, settings, manifest, archive));
+    }
+
+    /** The zip, through a file that has no name any more. */
+    Chunks download(final Manifest manifest) {
+        return access(
+                () -> {
+                    final Path file = Files.createTempFile("berth-download", ".zip");
+                    try {
+                        nodes.download(manifest.tenant(), manifest.archive(), file);
+                        return new FileChunks(Files.newInputStream(file));
+                    } finally {
+                        Files.deleteIfExists(file);
+                    }
+                });
+    }
+
+    private record FileChunks(InputStream in) implements Chunks {
+        @Override
+        public CompletableFuture<byte[]> next() {
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        final byte[] chunk = access(() -> in.readNBytes(CHUNK));
+                        if (chunk.length > 0) {
+                            return chunk;
+                        }
+                        abandon();
+                        return null;
+                    });
+        }
+
+        @Override
+        public void abandon() {
+            CloseHelper.quietClose(in);
+        }
+    }
+
+    private byte[] get(final String tenant, final String digest) throws IOException {
+        byte[] bytes = kept.get(digest + tenant);
+        if (bytes == null) {
+            bytes = nodes.get(tenant, digest);
+            if (kept.size() >= MOST_KEPT) {
+                kept.clear();
+            }
+            if (bytes.length <= LARGEST_KEPT) {
+                kept.put(digest + tenant, bytes);
+            }
+        }
+        return bytes;
+    }
+
+    private static <T> T access(final Access<T> access) {
+        try {
+            return access.run();
+        } catch (final BadCode ex) {
+            throw LambdaError.invalidParameter(ex.getMessage());
+        } catch (final IOException ex) {
+            throw failure(ex);
+        }
+    }
+
+    static LambdaError failure(final IOException ex) {
+        if (ControlException.is(ex, ControlException.FULL)) {
+            return new LambdaError(400, "CodeStorageExceededException", ex.getMessage());
+        }
+        return ControlException.is(ex, ControlException.REFUSED)
+                ? LambdaError.denied(ex.getMessage())
+                : LambdaError.service("The front end could not move code: " + ex.getMessage());
+    }
+}

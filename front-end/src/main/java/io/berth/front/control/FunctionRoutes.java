@@ -1,0 +1,319 @@
+package io.berth.front.control;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.client.AdminVersions;
+import io.berth.client.FunctionSettings;
+import io.berth.code.Archive;
+import io.berth.code.Manifest;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.Json;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import io.berth.front.http.Response;
+import io.berth.front.http.Routes;
+import io.berth.wire.NameText;
+import io.berth.wire.Qualifier;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Functions and their published versions. */
+final class FunctionRoutes {
+    static final String ALL = "/2015-03-31/functions";
+    static final String ONE = ALL + "/{name}";
+
+    /** As Lambda's API defines it: refusals quote it. */
+    private static final String NEW_NAME =
+            "(arn:(aws[a-zA-Z-]*)?:lambda:)?((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:)?"
+                    + "(\\d{12}:)?(function:)?([a-zA-Z0-9-_]+)(:(\\$LATEST|[a-zA-Z0-9-_]+))?";
+
+    private final Catalog catalog;
+
+    FunctionRoutes(final Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    void addTo(final Routes routes) {
+        routes.addBlocking("POST", ALL, this::create).maxBody(CodeUpload.MAX_BODY);
+        routes.addBlocking("GET", ALL, this::list);
+        routes.addBlocking("GET", ONE, this::get);
+        routes.addBlocking("DELETE", ONE, this::delete);
+        routes.addBlocking("GET", ONE + "/configuration", this::configuration);
+        routes.addBlocking("PUT", ONE + "/configuration", this::configure);
+        routes.addBlocking("PUT", ONE + "/code", this::updateCode).maxBody(CodeUpload.MAX_BODY);
+        routes.addBlocking("GET", ONE + "/code", this::download);
+        routes.addBlocking("POST", ONE + "/versions", this::publish);
+        routes.addBlocking("GET", ONE + "/versions", this::versions);
+    }
+
+    private Response create(final Request request) {
+        try (CodeUpload upload = new CodeUpload()) {
+            final Input input = upload.read(request.body()).require("FunctionName", "Role", "Code");
+            final FunctionName name = newName(request, input);
+            final Configuration wanted = Configuration.ofNew(name).take(input);
+            final boolean publishes = input.isTrue("Publish");
+            final Archive archive = upload.archive(input.object("Code"));
+            catalog.change(
+                    name,
+                    function -> {
+                        if (function.exists()) {
+                            throw LambdaError.conflict("Function already exist: " + name.name());
+                        }
+                        TagRoutes.add(function, input.texts("Tags"));
+                        return Catalog.Change.deploy(wanted.store(catalog.documents, archive));
+                    });
+            final ObjectNode made =
+                    whole(publishes ? publishDeployed(name, wanted.settings()) : name);
+            return Response.json(201, pending(made).put("FunctionArn", name.arn()));
+        }
+    }
+
+    private static FunctionName newName(final Request request, final Input input) {
+        final FunctionName name =
+                latest(
+                        FunctionName.parse(
+                                request.caller(), input.text("FunctionName", 140, NEW_NAME), null));
+        if (name.name().length() > NameText.MAX_BYTES) {
+            throw LambdaError.invalidParameter(
+                    Input.invalid(
+                                    name.name(),
+                                    "FunctionName",
+                                    "have length less than or equal to 64")
+                            .getMessage());
+        }
+        return name;
+    }
+
+    private static FunctionName latest(final FunctionName name) {
+        if (!name.isLatest()) {
+            throw LambdaError.invalidParameter(
+                    "This operation is for the function, not for a version or alias: "
+                            + name.arn());
+        }
+        return name.withQualifier(null);
+    }
+
+    private Response configure(final Request request) {
+        final FunctionName name = latest(FunctionName.of(request));
+        update(name, Input.of(request), null);
+        return Response.json(200, inProgress(whole(name)));
+    }
+
+    private Response updateCode(final Request request) {
+        final FunctionName name = latest(FunctionName.of(request));
+        try (CodeUpload upload = new CodeUpload()) {
+            final Input input = upload.read(request.body());
+            final Archive archive = upload.archive(input);
+            final boolean publishes = input.isTrue("Publish");
+            if (input.isTrue("DryRun")) {
+                catalog.read(name).checkRevision(input);
+                return Response.json(200, whole(name));
+            }
+            final FunctionSettings deployed = update(name, input, archive);
+            return Response.json(
+                    200,
+                    publishes
+                            ? pending(whole(publishDeployed(name, deployed)))
+                            : inProgress(whole(name)));
+        }
+    }
+
+    private FunctionSettings update(
+            final FunctionName name, final Input input, final Archive archive) {
+        final AtomicReference<FunctionSettings> deployed = new AtomicReference<>();
+        catalog.change(
+                name,
+                function -> {
+                    function.checkRevision(input);
+                    function.revise();
+                    deployed.set(
+                            Configuration.read(catalog, function)
+                                    .take(input)
+                                    .store(catalog.documents, archive));
+                    return Catalog.Change.deploy(deployed.get());
+                });
+        return deployed.get();
+    }
+
+    /** Never publishes what another has deployed in between. */
+    private FunctionName publishDeployed(final FunctionName name, final FunctionSettings deployed) {
+        return name.withQualifier(
+                Qualifier.nameOf(
+                        catalog.change(
+                                name,
+                                function -> {
+                                    if (!catalog.describe(function)
+                                            .settings()
+                                            .code()
+                                            .equals(deployed.code())) {
+                                        throw Catalog.inProgress(name);
+                                    }
+                                    return AdminVersions::publish;
+                                })));
+    }
+
+    private Response publish(final Request request) {
+        final FunctionName name = latest(FunctionName.of(request));
+        final Input input = Input.of(request);
+        input.refuse("PublishTo");
+        final String description = input.text("Description", 256);
+        final AtomicInteger next = new AtomicInteger();
+        final int number =
+                catalog.change(
+                        name,
+                        function -> {
+                            function.checkRevision(input);
+                            checkCode(
+                                    input.text("CodeSha256", 256),
+                                    Configuration.read(catalog, function).codeSha256());
+                            next.set(function.versions().nextVersion());
+                            return AdminVersions::publish;
+                        });
+        final FunctionName version = name.withQualifier(Qualifier.nameOf(number));
+        if (description != null && number == next.get()) {
+            catalog.change(
+                    version,
+                    function -> {
+                        function.edit().put("Description", description);
+                        return Catalog.Change.NOTES;
+                    });
+        }
+        return Response.json(201, whole(version));
+    }
+
+    private static void checkCode(final String said, final String actual) {
+        if (said != null && !said.equals(actual)) {
+            throw LambdaError.invalidParameter(
+                    ("CodeSHA256 (%s) is different from current CodeSHA256 in $LATEST (%s). "
+                                    + "Please try again with the CodeSHA256 in $LATEST.")
+                            .formatted(said, actual));
+        }
+    }
+
+    private Response configuration(final Request request) {
+        return Response.json(200, whole(FunctionName.of(request)));
+    }
+
+    private Response get(final Request request) {
+        final StoredFunction function = catalog.read(FunctionName.of(request));
+        final Configuration configuration = Configuration.read(catalog, function);
+        final ObjectNode answer = Json.object().set("Configuration", configuration.whole(function));
+        final ObjectNode code = answer.putObject("Code");
+        if (configuration.codeSize() > 0) {
+            code.put("RepositoryType", "S3")
+                    .put(
+                            "Location",
+                            request.baseUrl() + ALL + '/' + function.name().inCell() + "/code");
+        }
+        if (!function.note(TagRoutes.TAGS).isEmpty()) {
+            answer.set(TagRoutes.TAGS, function.note(TagRoutes.TAGS));
+        }
+        final ObjectNode reserved =
+                ConcurrencyRoutes.reserved(configuration.settings().reservedConcurrency());
+        if (function.name().isLatest() && !reserved.isEmpty()) {
+            answer.set("Concurrency", reserved);
+        }
+        return Response.json(200, answer);
+    }
+
+    private Response download(final Request request) {
+        final Manifest manifest =
+                catalog.documents.manifest(
+                        catalog.describe(catalog.read(FunctionName.of(request))).settings());
+        if (manifest == null) {
+            throw StoredFunction.noResource();
+        }
+        return Response.streamed(200, "application/zip", catalog.documents.download(manifest));
+    }
+
+    private Response list(final Request request) {
+        final boolean withVersions =
+                Input.oneOf(request.query("FunctionVersion"), "FunctionVersion", "ALL") != null;
+        final Map<String, StoredFunction> read = new HashMap<>();
+        return Pages.of(
+                request,
+                "Functions",
+                catalog.list(request.tenant()).stream()
+                        .filter(one -> withVersions || !one.name().contains(":")),
+                one -> Pages.keyOf(one.name()),
+                one -> {
+                    final String[] parts = (one.name() + ':' + Qualifier.LATEST).split(":");
+                    final StoredFunction function =
+                            read.computeIfAbsent(
+                                            parts[0],
+                                            name ->
+                                                    catalog.read(
+                                                            FunctionName.parse(
+                                                                    request.caller(), name, null)))
+                                    .as(withVersions ? parts[1] : null);
+                    return function.exists()
+                            ? Configuration.read(catalog, one).listed(function)
+                            : null;
+                });
+    }
+
+    private Response versions(final Request request) {
+        final StoredFunction function = catalog.read(FunctionName.of(request)).existing();
+        return Pages.of(
+                request,
+                "Versions",
+                function.versions().versions().stream().map(one -> function.as(one.name())),
+                one -> Pages.keyOf(one.name().inCell()),
+                one -> Configuration.read(catalog, one).listed(one));
+    }
+
+    private Response delete(final Request request) {
+        final FunctionName name = FunctionName.of(request);
+        if (name.qualifier() == null) {
+            catalog.delete(name);
+        } else if (name.isLatest()) {
+            throw LambdaError.invalidParameter(
+                    "$LATEST version cannot be deleted without deleting the function.");
+        } else if (Qualifier.isAlias(name.qualifier())) {
+            throw LambdaError.invalidParameter("An alias is deleted with DeleteAlias.");
+        } else {
+            catalog.change(name, FunctionRoutes::deletion);
+        }
+        return Response.empty(204);
+    }
+
+    /** Of a version or an alias. One that is not there is no error. */
+    static Catalog.Change deletion(final StoredFunction function) {
+        if (!function.existing().exists()) {
+            return Catalog.Change.NOTES;
+        }
+        final Qualifier what = function.qualifier();
+        final List<String> aliases = function.versions().aliasesOf(what.route().version());
+        if (!what.isAlias() && !aliases.isEmpty()) {
+            throw LambdaError.conflict(
+                    "Unable to delete version because the following aliases reference it: "
+                            + aliases);
+        }
+        function.notes().remove(what.name());
+        return (cell, read) -> cell.delete(read, what);
+    }
+
+    private ObjectNode whole(final FunctionName name) {
+        final StoredFunction function = catalog.read(name);
+        return Configuration.read(catalog, function).whole(function);
+    }
+
+    /** Lambda answers a change so. Here the first poll finds it done. */
+    private static ObjectNode pending(final ObjectNode configuration) {
+        return creating(configuration.without("LastUpdateStatus"), "State", "Pending");
+    }
+
+    private static ObjectNode inProgress(final ObjectNode configuration) {
+        return creating(configuration, "LastUpdateStatus", "InProgress");
+    }
+
+    private static ObjectNode creating(
+            final ObjectNode configuration, final String field, final String value) {
+        return configuration
+                .put(field, value)
+                .put(field + "Reason", "The function is being created.")
+                .put(field + "ReasonCode", "Creating");
+    }
+}

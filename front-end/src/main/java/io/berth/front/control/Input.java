@@ -1,0 +1,167 @@
+package io.berth.front.control;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.front.http.Json;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The fields of a request's JSON, refused in Lambda's words. What is missing or null gives null.
+ */
+record Input(JsonNode json) {
+    static Input of(final Request request) {
+        return new Input(request.json());
+    }
+
+    Input require(final String... fields) {
+        for (final String field : fields) {
+            if (!has(field)) {
+                throw missing(field);
+            }
+        }
+        return this;
+    }
+
+    boolean has(final String field) {
+        return json.hasNonNull(field);
+    }
+
+    /** An empty one where it is missing. */
+    Input object(final String field) {
+        return new Input(
+                has(field) ? typed(field, JsonNode::isObject, "an object") : Json.object());
+    }
+
+    boolean isTrue(final String field) {
+        return has(field) && typed(field, JsonNode::isBoolean, "true or false").asBoolean();
+    }
+
+    String text(final String field, final int maxLength) {
+        final String text =
+                has(field) ? typed(field, JsonNode::isTextual, "a string").asText() : null;
+        if (text != null && text.length() > maxLength) {
+            throw invalid(text, field, "have length less than or equal to " + maxLength);
+        }
+        return text;
+    }
+
+    String text(final String field, final int maxLength, final String pattern) {
+        return matching(text(field, maxLength), field, pattern);
+    }
+
+    String choice(final String field, final String... values) {
+        return oneOf(text(field, Integer.MAX_VALUE), field, values);
+    }
+
+    Integer number(final String field, final int least, final int most) {
+        return has(field)
+                ? within(
+                        typed(field, JsonNode::isInt, "a whole number").asInt(), field, least, most)
+                : null;
+    }
+
+    /** Empty where it is missing. */
+    Map<String, String> texts(final String field) {
+        final Input map = object(field);
+        final Map<String, String> texts = new TreeMap<>();
+        map.json
+                .fieldNames()
+                .forEachRemaining(
+                        key ->
+                                texts.put(
+                                        key,
+                                        map.typed(key, JsonNode::isTextual, "a string").asText()));
+        return texts;
+    }
+
+    /** Empty where it is missing. */
+    List<String> list(final String field, final int maxLength) {
+        if (!has(field)) {
+            return List.of();
+        }
+        final List<String> list =
+                typed(
+                                field,
+                                node ->
+                                        node.isArray()
+                                                && node.valueStream().allMatch(JsonNode::isTextual),
+                                "a list of strings")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toList();
+        if (list.size() > maxLength) {
+            throw invalid(list, field, "have length less than or equal to " + maxLength);
+        }
+        return list;
+    }
+
+    /** Tools send what they do not use as empty values; those pass. */
+    void refuse(final String... fields) {
+        for (final String field : fields) {
+            if (!isEmpty(json.path(field))) {
+                throw LambdaError.unsupported("The parameter " + field);
+            }
+        }
+    }
+
+    private static boolean isEmpty(final JsonNode node) {
+        return node.isContainerNode()
+                ? node.valueStream().allMatch(Input::isEmpty)
+                : List.of("", "None", "false", "null").contains(node.asText());
+    }
+
+    private JsonNode typed(
+            final String field, final Predicate<JsonNode> isRight, final String type) {
+        if (!isRight.test(json.get(field))) {
+            throw new LambdaError(400, "SerializationException", field + " must be " + type + ".");
+        }
+        return json.get(field);
+    }
+
+    static String matching(final String text, final String field, final String pattern) {
+        if (text != null && !text.matches(pattern)) {
+            throw invalid(text, field, "satisfy regular expression pattern: " + pattern);
+        }
+        return text;
+    }
+
+    static String oneOf(final String text, final String field, final String... values) {
+        if (text != null && !List.of(values).contains(text)) {
+            throw invalid(text, field, "satisfy enum value set: " + List.of(values));
+        }
+        return text;
+    }
+
+    static int within(final int value, final String field, final int least, final int most) {
+        if (value < least || value > most) {
+            throw invalid(
+                    value,
+                    field,
+                    value < least
+                            ? "have value greater than or equal to " + least
+                            : "have value less than or equal to " + most);
+        }
+        return value;
+    }
+
+    static LambdaError invalid(final Object value, final String field, final String constraint) {
+        return LambdaError.validation(
+                List.of(LambdaError.violation(value, member(field), constraint)));
+    }
+
+    static LambdaError missing(final String field) {
+        return LambdaError.validation(
+                List.of(
+                        "Value null at '"
+                                + member(field)
+                                + "' failed to satisfy constraint: Member must not be null"));
+    }
+
+    private static String member(final String field) {
+        return Character.toLowerCase(field.charAt(0)) + field.substring(1);
+    }
+}

@@ -1,0 +1,58 @@
+package io.berth.front.control;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.front.http.Json;
+import io.berth.front.http.Request;
+import io.berth.front.http.Response;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Lists by {@code Marker} and {@code MaxItems}. A marker is a key, so it outlasts changes of the
+ * list.
+ */
+final class Pages {
+    private static final int MOST = 50;
+
+    private Pages() {}
+
+    /**
+     * @param show gives null for what has gone meanwhile.
+     */
+    static <T> Response of(
+            final Request request,
+            final String field,
+            final Stream<T> all,
+            final Function<T, String> key,
+            final Function<T, ObjectNode> show) {
+        final String marker = Objects.toString(request.query("Marker"), "");
+        final String asked = Input.matching(request.query("MaxItems"), "MaxItems", "[0-9]{1,9}");
+        final int most =
+                asked == null
+                        ? MOST
+                        : Math.min(
+                                MOST, Input.within(Integer.parseInt(asked), "MaxItems", 1, 10_000));
+        final List<T> rest =
+                all.filter(one -> key.apply(one).compareTo(marker) > 0)
+                        .sorted(Comparator.comparing(key))
+                        .toList();
+        final ObjectNode page = Json.object();
+        rest.stream()
+                .limit(most)
+                .map(show)
+                .filter(Objects::nonNull)
+                .forEach(page.putArray(field)::add);
+        return Response.json(
+                200,
+                rest.size() > most ? page.put("NextMarker", key.apply(rest.get(most - 1))) : page);
+    }
+
+    /** A key by which {@code NAME:2} comes before {@code NAME:10}. */
+    static String keyOf(final String name) {
+        final String[] parts = (name + ":").split(":", -1);
+        return parts[0] + ':' + "0".repeat(Math.max(0, 10 - parts[1].length())) + parts[1];
+    }
+}

@@ -1,0 +1,159 @@
+package io.berth.front.control;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.Json;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import io.berth.front.http.Response;
+import io.berth.front.http.Routes;
+import io.berth.wire.Qualifier;
+import java.util.Map;
+
+/**
+ * Resource policies. Tools add one to each function URL and read it back; they allow and deny
+ * nothing.
+ */
+final class PolicyRoutes {
+    private static final String PATH = FunctionRoutes.ONE + "/policy";
+    private static final String POLICY = "Policy";
+    private static final String EQUALS = "StringEquals";
+    private static final int LONGEST = 1_024;
+    private static final int MOST_BYTES = 20 << 10;
+
+    private final Catalog catalog;
+
+    PolicyRoutes(final Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    void addTo(final Routes routes) {
+        routes.addBlocking("GET", PATH, this::get);
+        routes.addBlocking("POST", PATH, this::add);
+        routes.addBlocking("DELETE", PATH + "/{id}", this::remove);
+    }
+
+    private Response get(final Request request) {
+        final StoredFunction function = catalog.read(FunctionName.of(request));
+        if (function.note(POLICY).isEmpty()) {
+            throw StoredFunction.noResource();
+        }
+        final ObjectNode policy = Json.object().put("Version", "2012-10-17").put("Id", "default");
+        function.note(POLICY).forEach(policy.putArray("Statement")::add);
+        return Response.json(
+                200, Map.of(POLICY, policy.toString(), "RevisionId", revisionId(function)));
+    }
+
+    private Response add(final Request request) {
+        final FunctionName name = FunctionName.of(request);
+        final Input input = Input.of(request).require("StatementId", "Action", "Principal");
+        if (Qualifier.LATEST.equals(name.qualifier())) {
+            throw LambdaError.invalidParameter(
+                    "We currently do not support adding policies for $LATEST.");
+        }
+        final String id = input.text("StatementId", 100, "([a-zA-Z0-9-_]+)");
+        final ObjectNode statement = statement(id, name, input);
+        catalog.change(
+                name,
+                function -> {
+                    final ObjectNode statements =
+                            statements(function, input.text("RevisionId", LONGEST));
+                    if (statements.putIfAbsent(id, statement) != null) {
+                        throw LambdaError.conflict(
+                                "The statement id ("
+                                        + id
+                                        + ") provided already exists. "
+                                        + "Please provide a new statement id, or remove the existing statement.");
+                    }
+                    if (Json.bytes(statements).length > MOST_BYTES) {
+                        throw new LambdaError(
+                                400,
+                                "PolicyLengthExceededException",
+                                "A policy has at most " + MOST_BYTES + " bytes.");
+                    }
+                    return Catalog.Change.NOTES;
+                });
+        return Response.json(201, Map.of("Statement", statement.toString()));
+    }
+
+    private Response remove(final Request request) {
+        final String id = request.parameter("id");
+        catalog.change(
+                FunctionName.of(request),
+                function -> {
+                    if (!function.versions().exists()) {
+                        throw LambdaError.notFound("No policy found for: " + function.name().arn());
+                    }
+                    final ObjectNode statements = statements(function, request.query("RevisionId"));
+                    if (statements.remove(id) == null) {
+                        throw LambdaError.notFound(
+                                statements.isEmpty()
+                                        ? "No policy is associated with the given resource."
+                                        : "Statement " + id + " is not found in resource policy.");
+                    }
+                    return Catalog.Change.NOTES;
+                });
+        return Response.empty(204);
+    }
+
+    private static ObjectNode statements(final StoredFunction function, final String revisionId) {
+        function.aliasOrVersion();
+        StoredFunction.checkRevision(revisionId, revisionId(function), "GetPolicy");
+        return function.edit().withObjectProperty(POLICY);
+    }
+
+    private static String revisionId(final StoredFunction function) {
+        return function.note(POLICY).isEmpty()
+                ? function.revisionId()
+                : function.idOf(function.note(POLICY));
+    }
+
+    private static ObjectNode statement(
+            final String id, final FunctionName name, final Input input) {
+        final ObjectNode statement = Json.object().put("Sid", id).put("Effect", "Allow");
+        statement
+                .putPOJO("Principal", principal(input.text("Principal", LONGEST)))
+                .put("Action", input.text("Action", LONGEST))
+                .put("Resource", name.arn());
+        condition(statement, EQUALS, "AWS:SourceAccount", input.text("SourceAccount", LONGEST));
+        condition(
+                statement,
+                EQUALS,
+                "lambda:FunctionUrlAuthType",
+                input.choice("FunctionUrlAuthType", "NONE", "AWS_IAM"));
+        condition(statement, EQUALS, "aws:PrincipalOrgID", input.text("PrincipalOrgID", LONGEST));
+        condition(
+                statement,
+                EQUALS,
+                "lambda:EventSourceToken",
+                input.text("EventSourceToken", LONGEST));
+        condition(statement, "ArnLike", "AWS:SourceArn", input.text("SourceArn", LONGEST));
+        condition(
+                statement,
+                "Bool",
+                "lambda:InvokedViaFunctionUrl",
+                input.isTrue("InvokedViaFunctionUrl") ? "true" : null);
+        return statement;
+    }
+
+    private static void condition(
+            final ObjectNode statement, final String test, final String key, final String value) {
+        if (value != null) {
+            statement.withObjectProperty("Condition").withObjectProperty(test).put(key, value);
+        }
+    }
+
+    private static Object principal(final String said) {
+        if (said.equals("*")) {
+            return said;
+        }
+        if (said.matches(".+\\.amazon(aws)?\\.com")) {
+            return Map.of("Service", said);
+        }
+        if (said.matches("arn:.+|\\d{12}")) {
+            return Map.of("AWS", said.startsWith("arn:") ? said : "arn:aws:iam::" + said + ":root");
+        }
+        throw LambdaError.invalidParameter(
+                "The provided principal was invalid. Please check the principal and try again.");
+    }
+}

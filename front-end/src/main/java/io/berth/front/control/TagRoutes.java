@@ -1,0 +1,90 @@
+package io.berth.front.control;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import io.berth.front.http.Response;
+import io.berth.front.http.Routes;
+import java.util.List;
+import java.util.Map;
+
+/** Tags of functions. */
+final class TagRoutes {
+    static final String TAGS = "Tags";
+    private static final String PATH = "/2017-03-31/tags/{name}";
+    private static final int MOST = 50;
+
+    private final Catalog catalog;
+
+    TagRoutes(final Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    void addTo(final Routes routes) {
+        routes.addBlocking("GET", PATH, this::list);
+        routes.addBlocking("POST", PATH, this::tag);
+        routes.addBlocking("DELETE", PATH, this::untag);
+    }
+
+    private Response list(final Request request) {
+        return Response.json(200, Map.of(TAGS, tagsOf(catalog.read(nameOf(request)).existing())));
+    }
+
+    private Response tag(final Request request) {
+        final FunctionName name = nameOf(request);
+        final Map<String, String> tags = Input.of(request).require(TAGS).texts(TAGS);
+        if (tags.isEmpty()) {
+            throw LambdaError.invalidParameter("Tags must have at least one entry.");
+        }
+        catalog.change(
+                name,
+                function -> {
+                    add(function.existing(), tags);
+                    return Catalog.Change.NOTES;
+                });
+        return Response.empty(204);
+    }
+
+    private Response untag(final Request request) {
+        final List<String> keys = request.query().get("tagKeys");
+        if (keys == null) {
+            throw Input.missing("tagKeys");
+        }
+        catalog.change(
+                nameOf(request),
+                function -> {
+                    tagsOf(function.existing()).remove(keys);
+                    return Catalog.Change.NOTES;
+                });
+        return Response.empty(204);
+    }
+
+    static void add(final StoredFunction function, final Map<String, String> tags) {
+        tags.forEach(
+                (key, value) -> {
+                    if (key.isEmpty() || key.length() > 128 || value.length() > 256) {
+                        throw LambdaError.invalidParameter(
+                                "A tag has a key of 1 to 128 characters and a value of at most 256.");
+                    }
+                    if (tagsOf(function).put(key, value).size() > MOST) {
+                        throw LambdaError.invalidParameter(
+                                "Number of tags exceeds resource tag limit.");
+                    }
+                });
+    }
+
+    private static ObjectNode tagsOf(final StoredFunction function) {
+        return function.edit().withObjectProperty(TAGS);
+    }
+
+    private static FunctionName nameOf(final Request request) {
+        Input.matching(request.parameter("name"), "Resource", "arn:.+:function:.+");
+        final FunctionName name = FunctionName.of(request);
+        if (name.qualifier() != null) {
+            throw LambdaError.invalidParameter(
+                    "Tags on function aliases and versions are not supported. Please specify a function ARN.");
+        }
+        return name;
+    }
+}

@@ -1,0 +1,52 @@
+package io.berth.front.url;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.Caller;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import io.berth.wire.NameText;
+import java.net.URLEncoder;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The address of a function URL. It names its function, so that no front end needs an index.
+ *
+ * @param id 32 random hex digits: who knows only the function can't guess its URL.
+ */
+public record FunctionUrl(FunctionName function, String id) {
+    static final String PATTERN = "/url/{tenant}/{name}/{id}/*";
+
+    private static final Pattern NAME_AND_ID =
+            Pattern.compile("([\\w.-]{1,64})(?::([\\w-]{1,128}))?/([0-9a-f]{32})");
+
+    static FunctionUrl of(final Request request) {
+        final Matcher form =
+                NAME_AND_ID.matcher(request.parameter("name") + '/' + request.parameter("id"));
+        final String tenant = request.parameter("tenant");
+        if (!form.matches() || !NameText.isPossible(tenant)) {
+            throw forbidden();
+        }
+        return new FunctionUrl(
+                new FunctionName(tenant, Caller.DEFAULT_REGION, form.group(1), form.group(2)),
+                form.group(3));
+    }
+
+    /** Without a slash at its end. */
+    public String path() {
+        return "/url/"
+                + URLEncoder.encode(function.tenant(), UTF_8).replace("+", "%20")
+                + '/'
+                + function.inCell()
+                + '/'
+                + id;
+    }
+
+    /** It does not tell whether there is such a function. */
+    static LambdaError forbidden() {
+        return LambdaError.denied(
+                "Forbidden: there is no such function URL, or it is not for this access key.");
+    }
+}

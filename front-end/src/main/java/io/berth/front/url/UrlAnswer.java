@@ -1,0 +1,239 @@
+package io.berth.front.url;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.berth.front.http.Chunks;
+import io.berth.front.http.Json;
+import io.berth.front.http.Response;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** What a function returns, as the answer to its URL. What HTTP can't say becomes a 502. */
+public final class UrlAnswer {
+    /**
+     * A stream of this type begins with status, headers and cookies in JSON, and eight zero bytes.
+     */
+    public static final String WITH_PRELUDE = "application/vnd.awslambda.http-integration-response";
+
+    private static final String BYTES = "application/octet-stream";
+    private static final String STATUS = "statusCode";
+    private static final int ZEROES = 8;
+    private static final int LONGEST_PRELUDE = 16 << 10;
+    private static final int MOST_HEADER_BYTES = 64 << 10;
+
+    /** A tree takes many times the bytes of its text. What has more parts is passed on as it is. */
+    private static final ObjectReader READER =
+            new ObjectMapper(
+                            JsonFactory.builder()
+                                    .streamReadConstraints(
+                                            StreamReadConstraints.builder()
+                                                    .maxTokenCount(100_000)
+                                                    .build())
+                                    .build())
+                    .reader(
+                            DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+                            DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
+
+    private UrlAnswer() {}
+
+    /** Of a result that has come whole. */
+    public static Response whole(final String contentType, final byte[] result) {
+        try {
+            if (contentType.equals(WITH_PRELUDE)) {
+                final int end = endOfPrelude(result);
+                final JsonNode head = prelude(result, end);
+                return withHeaders(
+                        head,
+                        Response.of(
+                                status(head),
+                                BYTES,
+                                Arrays.copyOfRange(result, end + ZEROES, result.length)));
+            }
+            final JsonNode json = parse(result, result.length);
+            if (json.has(STATUS)) {
+                final byte[] body = bytesOf(json.path("body"));
+                return withHeaders(
+                        json,
+                        Response.of(
+                                status(json),
+                                Response.JSON,
+                                json.path("isBase64Encoded").asBoolean()
+                                        ? Base64.getMimeDecoder().decode(body)
+                                        : body));
+            }
+            return Response.of(
+                    200,
+                    Response.JSON,
+                    json.isMissingNode() || json.isNull() ? result : bytesOf(json));
+        } catch (final IllegalArgumentException | UncheckedIOException ex) {
+            return failed();
+        }
+    }
+
+    /** Of a result that comes in parts; it completes with the prelude, or the first part. */
+    public static CompletableFuture<Response> streamed(
+            final String contentType, final Chunks parts) {
+        final Beginning beginning = new Beginning(contentType, parts);
+        beginning.read();
+        return beginning.answer.exceptionally(
+                failure -> {
+                    parts.abandon();
+                    return failed();
+                });
+    }
+
+    /** As Lambda's, it tells strangers nothing of the error. */
+    static Response failed() {
+        return Response.of(502, Response.JSON, "Internal Server Error".getBytes(UTF_8));
+    }
+
+    /** Collects a stream until the head of its answer is known, then is the body. */
+    private static final class Beginning implements Chunks {
+        private final CompletableFuture<Response> answer = new CompletableFuture<>();
+        private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
+        private final String contentType;
+        private final Chunks parts;
+        private byte[] first;
+
+        Beginning(final String contentType, final Chunks parts) {
+            this.contentType = contentType;
+            this.parts = parts;
+        }
+
+        /** A loop, as thousands of tiny parts may be there already. */
+        void read() {
+            while (!answer.isDone()) {
+                final CompletableFuture<Void> taken =
+                        parts.next()
+                                .thenAccept(this::take)
+                                .exceptionally(
+                                        failure -> {
+                                            answer.completeExceptionally(failure);
+                                            return null;
+                                        });
+                if (!taken.isDone()) {
+                    taken.thenRun(this::read);
+                    return;
+                }
+            }
+        }
+
+        private void take(final byte[] part) {
+            if (!contentType.equals(WITH_PRELUDE)) {
+                final String type = contentType.isEmpty() ? BYTES : contentType;
+                first = part;
+                answer.complete(
+                        part == null
+                                ? Response.of(200, type, new byte[0])
+                                : Response.streamed(200, type, this));
+                return;
+            }
+            if (part == null) {
+                answer.complete(failed());
+                return;
+            }
+            collected.writeBytes(part);
+            final byte[] bytes = collected.toByteArray();
+            final int end = endOfPrelude(bytes);
+            if (end >= 0 || bytes.length >= LONGEST_PRELUDE) {
+                final JsonNode head = prelude(bytes, end);
+                first = Arrays.copyOfRange(bytes, end + ZEROES, bytes.length);
+                answer.complete(withHeaders(head, Response.streamed(status(head), BYTES, this)));
+            }
+        }
+
+        @Override
+        public CompletableFuture<byte[]> next() {
+            final byte[] part = first;
+            first = null;
+            return part == null || part.length == 0
+                    ? parts.next()
+                    : CompletableFuture.completedFuture(part);
+        }
+
+        @Override
+        public void abandon() {
+            parts.abandon();
+        }
+    }
+
+    /** Where its zeroes begin; -1: nowhere. */
+    private static int endOfPrelude(final byte[] bytes) {
+        int zeroes = 0;
+        for (int i = 0; i < Math.min(bytes.length, LONGEST_PRELUDE); i++) {
+            zeroes = bytes[i] == 0 ? zeroes + 1 : 0;
+            if (zeroes == ZEROES) {
+                return i + 1 - ZEROES;
+            }
+        }
+        return -1;
+    }
+
+    private static JsonNode prelude(final byte[] bytes, final int end) {
+        final JsonNode head = parse(bytes, Math.max(0, end));
+        check(head.isObject(), "no prelude");
+        return head;
+    }
+
+    private static JsonNode parse(final byte[] bytes, final int length) {
+        try {
+            return READER.readTree(bytes, 0, length);
+        } catch (final IOException ex) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    private static byte[] bytesOf(final JsonNode value) {
+        return value.isContainerNode() ? Json.bytes(value) : value.asText("").getBytes(UTF_8);
+    }
+
+    private static int status(final JsonNode head) {
+        final int status = head.has(STATUS) ? Integer.parseInt(head.get(STATUS).asText()) : 200;
+        check(status >= 200 && status <= 599, "no final status");
+        return status;
+    }
+
+    private static Response withHeaders(final JsonNode head, final Response response) {
+        final HttpHeaders headers = response.headers();
+        head.path("headers").forEachEntry((name, value) -> headers.set(name, valuesOf(value)));
+        headers.add("Set-Cookie", valuesOf(head.path("cookies")));
+        check(
+                headers.entries().stream()
+                                .mapToLong(one -> one.getKey().length() + one.getValue().length())
+                                .sum()
+                        <= MOST_HEADER_BYTES,
+                "headers too long");
+        return response;
+    }
+
+    /** A char of a header is sent as one byte, so these are the bytes of UTF-8. */
+    private static List<String> valuesOf(final JsonNode value) {
+        return (value.isArray() ? value.valueStream() : Stream.of(value))
+                .filter(one -> !one.isNull() && !one.isMissingNode())
+                .map(one -> new String(bytesOf(one), StandardCharsets.ISO_8859_1).strip())
+                .toList();
+    }
+
+    private static void check(final boolean holds, final String fault) {
+        if (!holds) {
+            throw new IllegalArgumentException(fault);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.berth.front.url;
+
+import io.berth.client.InvocationResult;
+import io.berth.client.InvokeOptions;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.Caller;
+import io.berth.front.http.Chunks;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import io.berth.front.http.Response;
+import io.berth.front.http.Routes;
+import io.berth.front.invoke.Invocation;
+import io.berth.front.invoke.Invoker;
+import io.berth.front.invoke.Outcomes;
+import io.berth.front.invoke.StreamedResult;
+import io.berth.front.invoke.Streams;
+import io.berth.wire.PayloadLimits;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/** Serves function URLs. */
+public final class UrlRoutes {
+    /** A function's page shares the origin of the control plane, and must not act in its name. */
+    private static final String SANDBOX =
+            "sandbox allow-scripts allow-forms allow-popups allow-modals allow-downloads";
+
+    /** To parse more would hold up the thread of the cell's client. */
+    private static final int LARGE_RESULT = 16 << 10;
+
+    private final UrlDirectory directory;
+    private final Invoker invoker;
+    private final Streams streams;
+    private final InvokeOptions options;
+    private final Executor forLarge = Routes.pool("berth-front-url-results", 2);
+
+    public UrlRoutes(
+            final UrlDirectory directory,
+            final Invoker invoker,
+            final Streams streams,
+            final InvokeOptions options) {
+        this.directory = directory;
+        this.invoker = invoker;
+        this.streams = streams;
+        this.options = options;
+    }
+
+    public void addTo(final Routes routes) {
+        routes.add("*", FunctionUrl.PATTERN, this::serve)
+                .open()
+                .runsFunction()
+                .maxBody(PayloadLimits.WHOLE);
+    }
+
+    private CompletableFuture<Response> serve(final Request request) {
+        final FunctionUrl url = FunctionUrl.of(request);
+        return directory
+                .find(url)
+                .thenCompose(
+                        settings -> {
+                            if (settings == null) {
+                                throw FunctionUrl.forbidden();
+                            }
+                            return CompletableFuture.completedFuture(settings)
+                                    .thenCompose(found -> answer(request, url, found))
+                                    .exceptionallyCompose(
+                                            failure ->
+                                                    failure.getCause()
+                                                                    instanceof
+                                                                    final LambdaError refusal
+                                                            ? CompletableFuture.completedFuture(
+                                                                    refusal.response())
+                                                            : CompletableFuture.failedFuture(
+                                                                    failure))
+                                    .thenApply(
+                                            response ->
+                                                    confined(settings.withCors(request, response)));
+                        });
+    }
+
+    private static Response confined(final Response response) {
+        response.headers().remove("Service-Worker-Allowed");
+        return response.header("Content-Security-Policy", SANDBOX);
+    }
+
+    private CompletableFuture<Response> answer(
+            final Request request, final FunctionUrl url, final UrlSettings settings) {
+        if (settings.isPreflight(request)) {
+            return CompletableFuture.completedFuture(Response.empty(200));
+        }
+        final Caller signer = settings.isPublic() ? null : request.caller();
+        if (signer != null
+                && (signer.accessKeyId().isEmpty()
+                        || !signer.tenant().equals(url.function().tenant()))) {
+            throw FunctionUrl.forbidden();
+        }
+        final byte[] event = UrlEvent.of(request, url, signer);
+        if (event.length > PayloadLimits.WHOLE) {
+            throw LambdaError.tooLarge(
+                    "The request has more than " + PayloadLimits.WHOLE + " bytes as an event.");
+        }
+        // No SDK's identity: by it a stranger could ask for the result of another call.
+        final Invocation call =
+                new Invocation(
+                        url.function(),
+                        event,
+                        Invocation.of(request, url.function(), event, options).options(),
+                        null,
+                        0);
+        return settings.isStreamed()
+                ? streams.open(call)
+                        .thenCompose(
+                                result ->
+                                        UrlAnswer.streamed(result.contentType(), new Whole(result)))
+                : invoker.invoke(call).thenCompose(result -> buffered(url.function(), result));
+    }
+
+    private CompletableFuture<Response> buffered(
+            final FunctionName function, final InvocationResult result) {
+        final LambdaError refusal = Outcomes.refusal(function, result);
+        if (refusal != null) {
+            throw refusal;
+        }
+        final Supplier<Response> answer =
+                () ->
+                        result.isOk()
+                                ? UrlAnswer.whole(
+                                        result.attributes().contentType(), result.payload())
+                                : UrlAnswer.failed();
+        try {
+            return CompletableFuture.supplyAsync(
+                    answer, result.payload().length > LARGE_RESULT ? forLarge : Runnable::run);
+        } catch (final LambdaError busy) {
+            throw LambdaError.resultLost("too many results wait in this front end.");
+        }
+    }
+
+    /** Fails at its end unless the function has returned, so that no peer takes a part for all. */
+    private record Whole(StreamedResult stream) implements Chunks {
+        @Override
+        public CompletableFuture<byte[]> next() {
+            return stream.next()
+                    .thenApply(
+                            part -> {
+                                if (part == null) {
+                                    stream.result().join().orThrow();
+                                }
+                                return part;
+                            });
+        }
+
+        @Override
+        public void abandon() {
+            stream.abandon();
+        }
+    }
+}

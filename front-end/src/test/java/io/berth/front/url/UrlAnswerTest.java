@@ -1,0 +1,72 @@
+package io.berth.front.url;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.front.http.Chunks;
+import io.berth.front.http.Response;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class UrlAnswerTest implements Chunks {
+    private static final String PRELUDE =
+            "{\"statusCode\":202,\"headers\":{\"content-type\":\"text/html\"},\"cookies\":[\"a\",\"b\"]}"
+                    + "\0".repeat(8);
+
+    private final Deque<String> parts = new ArrayDeque<>();
+    private final CompletableFuture<byte[]> later = new CompletableFuture<>();
+    private boolean isAbandoned;
+
+    @Override
+    public CompletableFuture<byte[]> next() {
+        return parts.isEmpty()
+                ? later
+                : CompletableFuture.completedFuture(parts.poll().getBytes(UTF_8));
+    }
+
+    @Override
+    public void abandon() {
+        isAbandoned = true;
+    }
+
+    @Test
+    void shouldFindThePreludeWhereverItIsCutAndAnswerBeforeTheEnd() {
+        for (int cut = 1; cut <= PRELUDE.length(); cut++) {
+            parts.addAll(List.of(PRELUDE.substring(0, cut), PRELUDE.substring(cut) + "\0body"));
+            final Response answer = UrlAnswer.streamed(UrlAnswer.WITH_PRELUDE, this).getNow(null);
+            assertEquals(202, answer.status());
+            assertEquals(List.of("text/html"), answer.headers().getAll("Content-Type"));
+            assertEquals(List.of("a", "b"), answer.headers().getAll("Set-Cookie"));
+            assertEquals("\0body", new String(answer.chunks().next().getNow(null), UTF_8));
+            assertSame(later, answer.chunks().next());
+        }
+    }
+
+    @Test
+    void shouldTakeThePreludeOffAResultThatComesWhole() {
+        final Response answer =
+                UrlAnswer.whole(UrlAnswer.WITH_PRELUDE, (PRELUDE + "body").getBytes(UTF_8));
+        assertEquals("202 body", answer.status() + " " + new String(answer.body(), UTF_8));
+    }
+
+    @Test
+    void shouldGiveUpAPreludeWithoutEnd() {
+        parts.addAll(Collections.nCopies(5_000, "    "));
+        assertEquals(502, UrlAnswer.streamed(UrlAnswer.WITH_PRELUDE, this).getNow(null).status());
+        assertTrue(isAbandoned);
+    }
+
+    @Test
+    void shouldAnswer502WhereTheFunctionFailsBeforeItsFirstByte() {
+        final CompletableFuture<Response> answer = UrlAnswer.streamed("", this);
+        later.completeExceptionally(new IOException());
+        assertEquals(502, answer.getNow(null).status());
+    }
+}

@@ -1,0 +1,219 @@
+package io.berth.front.url;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.client.InvocationResult;
+import io.berth.client.InvokeOptions;
+import io.berth.client.ResultStream;
+import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.EndReason;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.Caller;
+import io.berth.front.http.Gate;
+import io.berth.front.http.Json;
+import io.berth.front.http.Peer;
+import io.berth.front.http.Request;
+import io.berth.front.http.Routes;
+import io.berth.front.http.Served;
+import io.berth.front.invoke.Invocation;
+import io.berth.front.invoke.Invoker;
+import io.berth.front.invoke.Streams;
+import io.berth.schemas.protocol.PlacementKind;
+import java.io.IOException;
+import java.net.URL;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UrlRoutesTest implements Invoker, Gate {
+    private static final String URL =
+            new FunctionUrl(new FunctionName("a shop", "", "f", "live"), "0".repeat(32)).path();
+
+    private final List<Invocation> calls = new CopyOnWriteArrayList<>();
+    private volatile UrlSettings settings = new UrlSettings(true, false, Json.object());
+    private volatile String result = "1";
+    private volatile EndReason refusal = EndReason.NONE;
+    private Served served;
+
+    @BeforeEach
+    void serve() throws IOException {
+        final Routes routes = new Routes();
+        new UrlRoutes(
+                        new UrlDirectory(url -> settings),
+                        this,
+                        new Streams(this, 0),
+                        InvokeOptions.defaults())
+                .addTo(routes);
+        served = new Served(routes, this, Served.ROOMY);
+    }
+
+    @AfterEach
+    void end() {
+        served.close();
+    }
+
+    @Override
+    public void admit(final Request request) {}
+
+    @Override
+    public Caller identify(final Request request) {
+        return new Caller(request.header("Tenant"), "", request.headers().get("Authorization", ""));
+    }
+
+    @Override
+    public CompletableFuture<InvocationResult> invoke(final Invocation call) {
+        calls.add(call);
+        return CompletableFuture.completedFuture(
+                new InvocationResult(
+                        refusal == EndReason.NONE ? ClientEnd.RAN : ClientEnd.NOT_RUN,
+                        refusal,
+                        result.replace('\'', '"').getBytes(UTF_8),
+                        PlacementKind.NONE,
+                        0,
+                        0,
+                        1,
+                        0,
+                        0,
+                        0,
+                        0,
+                        EndReason.NONE,
+                        0,
+                        0,
+                        0,
+                        ""));
+    }
+
+    @Override
+    public CompletableFuture<ResultStream> stream(final Invocation call) {
+        throw new AssertionError("no URL here streams");
+    }
+
+    private List<String> event(final String... pointers) throws IOException {
+        final JsonNode event = Json.MAPPER.readTree(calls.get(calls.size() - 1).payload());
+        return Stream.of(pointers).map(one -> event.at(one).asText()).toList();
+    }
+
+    @Test
+    void shouldMakeAnEventOfTheFormat2() throws IOException {
+        final Peer.Answer answer =
+                served.ask(
+                        "POST " + URL + "/pa%2Fth/?q=a&q=%2Fb",
+                        "{}",
+                        "Content-Type: application/json",
+                        "Cookie: a=1; b=2",
+                        "X-Two: A",
+                        "x-two: B",
+                        "amz-sdk-invocation-id: 1");
+        assertEquals(
+                List.of(
+                        "2.0",
+                        "/pa%2Fth/",
+                        "q=a&q=%2Fb",
+                        "a,/b",
+                        "b=2",
+                        "A,B",
+                        URL,
+                        "POST",
+                        "{}",
+                        "false"),
+                event(
+                        "/version",
+                        "/rawPath",
+                        "/rawQueryString",
+                        "/queryStringParameters/q",
+                        "/cookies/1",
+                        "/headers/x-two",
+                        "/headers/x-forwarded-prefix",
+                        "/requestContext/http/method",
+                        "/body",
+                        "/isBase64Encoded"));
+        assertEquals("a shop/f:live", calls.get(0).target());
+        assertNull(calls.get(0).sdkInvocationId());
+        assertTrue(answer.headers().get("Content-Security-Policy").startsWith("sandbox"));
+        served.ask("PUT " + URL, "ÿ", "Content-Type: text/plain");
+        assertEquals(List.of("/", "/w==", "true"), event("/rawPath", "/body", "/isBase64Encoded"));
+        assertEquals(413, served.ask("PUT " + URL, "x".repeat(5 << 20)).status());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'hello': 'world'}|200 {'hello':'world'}",
+                "['hello', 3.10, true]|200 ['hello',3.10,true]",
+                "'hello'|200 hello",
+                "null|200 null",
+                "1 no JSON|200 1 no JSON",
+                "{'statusCode':'404','body':'gone'}|404 gone",
+                "{'statusCode':200,'body':'aGk=','isBase64Encoded':true}|200 hi",
+                "{'statusCode':200,'body':'all','headers':{'Content-Length':1}}|200 all",
+                "{'statusCode':101}|502 Internal Server Error",
+                "{'statusCode':200,'body':'a','isBase64Encoded':true}|502 Internal Server Error",
+                "{'statusCode':200,'headers':{'a':'b\\r\\nc: d'}}|502 Internal Server Error",
+                "{'statusCode':200,'headers':{'a b':'c'}}|502 Internal Server Error"
+            })
+    void shouldAnswerWithWhatTheFunctionReturns(final String returned, final String answer)
+            throws IOException {
+        result = returned;
+        assertEquals(answer.replace('\'', '"'), served.ask("GET " + URL, "").summary());
+    }
+
+    @Test
+    void shouldLetOnlyKeysOfItsTenantCallAUrlThatIsNotPublic() throws IOException {
+        settings = new UrlSettings(false, false, Json.object());
+        assertEquals(403, served.ask("GET " + URL, "", "Tenant: a shop").status());
+        assertEquals(
+                403, served.ask("GET " + URL, "", "Tenant: other", "Authorization: key").status());
+        assertEquals(List.of(), calls);
+        assertEquals(
+                200, served.ask("GET " + URL, "", "Tenant: a shop", "Authorization: key").status());
+        assertEquals(
+                List.of("key", ""),
+                event("/requestContext/authorizer/iam/accessKey", "/headers/authorization"));
+    }
+
+    @Test
+    void shouldAnswerPreflightsItselfAndLetAllowedOriginsReadRefusals() throws IOException {
+        final String allowed = "Access-Control-Allow-Origin";
+        final String asked = "Access-Control-Request-Method: ";
+        settings =
+                new UrlSettings(
+                        true,
+                        false,
+                        Json.MAPPER.valueToTree(
+                                Map.of(
+                                        "AllowOrigins",
+                                        List.of("http://a"),
+                                        "AllowMethods",
+                                        List.of("PUT"))));
+        assertEquals(
+                "http://a",
+                served.ask("OPTIONS " + URL, "", "Origin: http://a", asked + "PUT")
+                        .headers()
+                        .get(allowed));
+        assertNull(
+                served.ask("OPTIONS " + URL, "", "Origin: http://a", asked + "DELETE")
+                        .headers()
+                        .get(allowed));
+        assertNull(
+                served.ask("OPTIONS " + URL, "", "Origin: http://ab", asked + "PUT")
+                        .headers()
+                        .get(allowed));
+        assertEquals(List.of(), calls);
+        refusal = EndReason.FUNCTION_CONCURRENCY;
+        final Peer.Answer refused = served.ask("PUT " + URL, "", "Origin: http://a");
+        assertEquals("429 http://a", refused.status() + " " + refused.headers().get(allowed));
+    }
+}

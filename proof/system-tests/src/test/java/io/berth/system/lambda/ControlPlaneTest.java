@@ -1,0 +1,297 @@
+package io.berth.system.lambda;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.berth.client.AdminClient;
+import io.berth.client.FunctionSettings;
+import io.berth.front.http.Json;
+import io.berth.ops.Await;
+import io.berth.ops.cluster.LocalClusterContext;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Lambda's control plane and function URLs on a real cell, through two front ends in turn. */
+@Tag("long")
+@Timeout(180)
+class ControlPlaneTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    /** Where it is missing, only the statuses are compared. */
+    private static final Path RECORDED =
+            Path.of(
+                    System.getProperty("berth.lambda.recorded", "../../../shared/lambda"),
+                    "test_lambda_api.snapshot.json");
+
+    private static final ObjectMapper SHORTHAND =
+            JsonMapper.builder()
+                    .enable(
+                            JsonReadFeature.ALLOW_SINGLE_QUOTES,
+                            JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+                    .build();
+    private static final String ECHO =
+            zip(
+                    "def handler(event, context):\n    return {'statusCode': 201, 'cookies': ['a=1'], 'body': event}\n");
+    private static final String BROKEN = zip("import what_is_not_there\n");
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final AtomicInteger TURN = new AtomicInteger();
+    private static LambdaCell cell;
+
+    private final String function = "f" + TURN.incrementAndGet();
+    private volatile String revision = "";
+
+    @BeforeAll
+    static void start() {
+        cell = new LambdaCell(new LocalClusterContext().nodes(1).workers(1).frontEnds(2));
+    }
+
+    @AfterAll
+    static void stop() {
+        CloseHelper.close(cell);
+    }
+
+    static Stream<Arguments> scenarios() throws IOException {
+        final JsonNode recorded =
+                Files.exists(RECORDED) ? Json.MAPPER.readTree(RECORDED.toFile()) : null;
+        try (InputStream in =
+                ControlPlaneTest.class.getResourceAsStream("/lambda/control-plane.txt")) {
+            return Stream.of(new String(in.readAllBytes(), UTF_8).split("\n\n"))
+                    .skip(1)
+                    .map(text -> text.split("\n", 2))
+                    .map(
+                            test ->
+                                    Arguments.of(
+                                            test[0],
+                                            test[1],
+                                            recorded == null
+                                                    ? null
+                                                    : new RecordedAnswers(
+                                                            recorded.required(
+                                                                    "tests/aws/services/lambda_/test_lambda_api.py::"
+                                                                            + test[0]))));
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("scenarios")
+    void shouldAnswerAsLambdaDoes(
+            final String test, final String steps, final RecordedAnswers recorded)
+            throws IOException {
+        for (final String step : steps.split("\n")) {
+            final String[] words = step.split(" ", 3);
+            final HttpResponse<String> answer = send(words[2]).join();
+            assertEquals(
+                    Integer.parseInt(words[1]),
+                    answer.statusCode(),
+                    test + ' ' + step + ": " + answer.body());
+            revision = parse(answer.body()).path("RevisionId").asText(revision);
+            if (recorded != null && !words[0].equals("-")) {
+                recorded.compare(words[0], answer);
+            }
+        }
+    }
+
+    @Test
+    void shouldLoseNoneOfManyChangesAtOnceAndLetOneOfRivalsWin() {
+        assertEquals(Map.of(201, 1L, 409, 7L), atOnce("POST <functions> {<new>}"));
+        assertEquals(Map.of(204, 8L), atOnce("POST <tags> {Tags:{k#:'v'}}"));
+        assertEquals(8, ask("GET <tags>").path("Tags").size());
+        revision = ask("GET <it>/configuration").path("RevisionId").asText();
+        assertEquals(
+                Map.of(200, 1L, 412, 7L),
+                atOnce("PUT <it>/configuration {Description:'#',RevisionId:'<revision>'}"));
+    }
+
+    private Map<Integer, Long> atOnce(final String request) {
+        final List<CompletableFuture<HttpResponse<String>>> answers =
+                IntStream.range(0, 8).mapToObj(i -> send(request.replace("#", "" + i))).toList();
+        return answers.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                one -> one.join().statusCode(), Collectors.counting()));
+    }
+
+    @Test
+    void shouldListWhatBerthHasMadePageByPage() {
+        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+            admin.createFunction(FunctionSettings.defaults("other", "foreign"));
+            for (int i = 1; i <= 11; i++) {
+                final int memoryMb = i;
+                admin.createFunction(
+                        FunctionSettings.defaults("default", function)
+                                .with(s -> s.memoryMb = memoryMb));
+                admin.versions().publish(admin.versions().read("default", function));
+            }
+        }
+        final List<Integer> memories = new ArrayList<>();
+        String marker = "";
+        do {
+            final JsonNode page =
+                    ask("GET <functions>/?FunctionVersion=ALL&MaxItems=5&Marker=" + marker);
+            assertFalse(page.toString().contains("foreign"));
+            page.path("Functions")
+                    .valueStream()
+                    .filter(one -> one.path("FunctionName").asText().equals(function))
+                    .forEach(one -> memories.add(one.path("MemorySize").asInt()));
+            marker = page.path("NextMarker").asText();
+        } while (!marker.isEmpty());
+        assertEquals(List.of(11, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11), memories);
+        assertEquals(9, ask("PUT <it>/configuration {Timeout:9}").path("Timeout").asInt());
+        assertEquals(400, send("PUT <it>/code {ZipFile:'<other>'}").join().statusCode());
+    }
+
+    @Test
+    void shouldGiveBackTheZip() throws Exception {
+        ask("POST <functions> {<new>}");
+        final URI location = URI.create(ask("GET <it>").at("/Code/Location").asText());
+        assertEquals(
+                ECHO,
+                Base64.getEncoder()
+                        .encodeToString(
+                                HTTP.send(
+                                                HttpRequest.newBuilder(location).build(),
+                                                HttpResponse.BodyHandlers.ofByteArray())
+                                        .body()));
+    }
+
+    @Test
+    void shouldServeTheUrlOfAnAliasAndTellOfItsProvisionedSandboxes() {
+        ask("POST <functions> {<new>,Timeout:60,Publish:true}");
+        ask("POST <it>/aliases {Name:'live',FunctionVersion:'1'}");
+        ask("PUT <provisioned>?Qualifier=live {ProvisionedConcurrentExecutions:1}");
+        awaitProvisioned("READY");
+        final String url =
+                URI.create(
+                                ask("POST <url>?Qualifier=live {AuthType:'NONE'}")
+                                        .path("FunctionUrl")
+                                        .asText())
+                        .getPath();
+        final HttpResponse<String> answer = send("GET " + url + "a?b=c").join();
+        assertEquals(201, answer.statusCode(), answer.body());
+        assertEquals(List.of("a=1"), answer.headers().allValues("Set-Cookie"));
+        assertEquals("/a", parse(answer.body()).path("rawPath").asText());
+        assertEquals(
+                403,
+                send("GET " + url.replaceFirst("\\w{32}", "0".repeat(32))).join().statusCode());
+        ask("PUT <url>?Qualifier=live {InvokeMode:'RESPONSE_STREAM'}");
+        awaitStatus(url, 200);
+        assertEquals("/", ask("GET " + url).at("/body/rawPath").asText());
+        ask("PUT <it>/code {ZipFile:'<other>',Publish:true}");
+        ask("PUT <it>/aliases/live {FunctionVersion:'2'}");
+        awaitProvisioned("FAILED");
+        awaitStatus(url, 502);
+        ask("DELETE <it>/aliases/live");
+        awaitStatus(url, 403);
+    }
+
+    private void awaitProvisioned(final String status) {
+        final Supplier<JsonNode> shown = () -> ask("GET <provisioned>?Qualifier=live");
+        assertTrue(
+                Await.until(LIMIT, () -> shown.get().path("Status").asText().equals(status)),
+                () -> shown.get().toString());
+    }
+
+    private void awaitStatus(final String url, final int status) {
+        final BooleanSupplier next = () -> send("GET " + url).join().statusCode() == status;
+        assertTrue(
+                Await.until(LIMIT, () -> next.getAsBoolean() && next.getAsBoolean()),
+                "not at both front ends: " + status);
+    }
+
+    private JsonNode ask(final String request) {
+        final HttpResponse<String> answer = send(request).join();
+        assertEquals(2, answer.statusCode() / 100, answer.body());
+        return parse(answer.body());
+    }
+
+    /**
+     * @param request method, path and body; of two fields with one name the later counts.
+     */
+    private CompletableFuture<HttpResponse<String>> send(final String request) {
+        final String[] words =
+                request.replace(
+                                "<usual>",
+                                "<new>,Handler:'handler.handler',Timeout:30,Environment:{Variables:{}}")
+                        .replace(
+                                "<new>",
+                                "FunctionName:'<f>',Role:'arn:aws:iam::000000000000:role/r',Runtime:'python3.12',"
+                                        + "Handler:'index.handler',Code:{ZipFile:'"
+                                        + ECHO
+                                        + "'}")
+                        .replace("<other>", BROKEN)
+                        .replace("<revision>", revision)
+                        .replace("<it>", "<functions>/<f>")
+                        .replace("<functions>", "/2015-03-31/functions")
+                        .replace("<tags>", "/2017-03-31/tags/<arn>")
+                        .replace("<url>", "/2021-10-31/functions/<f>/url")
+                        .replace(
+                                "<provisioned>",
+                                "/2019-09-30/functions/<f>/provisioned-concurrency")
+                        .replace("<arn>", "arn:aws:lambda:us-east-1:000000000000:function:<f>")
+                        .replace("<f>", function)
+                        .split(" ", 3);
+        return HTTP.sendAsync(
+                HttpRequest.newBuilder(URI.create(cell.url(TURN.incrementAndGet() % 2) + words[1]))
+                        .timeout(LIMIT)
+                        .method(
+                                words[0],
+                                HttpRequest.BodyPublishers.ofString(
+                                        words.length < 3 ? "" : parse(words[2]).toString()))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static JsonNode parse(final String json) {
+        return assertDoesNotThrow(() -> SHORTHAND.readTree(json));
+    }
+
+    private static String zip(final String source) {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("index.py"));
+            zip.write(source.getBytes(UTF_8));
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+}
