@@ -1,6 +1,8 @@
 package io.berth.front;
 
+import io.berth.client.transport.KeyFinder;
 import io.berth.config.BackgroundThread;
+import io.berth.control.AnyNode;
 import io.berth.front.access.KeyGate;
 import io.berth.front.access.LoopbackGate;
 import io.berth.front.cell.CellClients;
@@ -11,6 +13,7 @@ import io.berth.front.http.Routes;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.Streams;
+import io.berth.front.page.PageRoutes;
 import io.berth.front.url.UrlRoutes;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
@@ -50,6 +53,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         final ControlPlane control = new ControlPlane(cell);
         control.addTo(routes);
         new UrlRoutes(control.urls(), invoker, streams, settings.calls()).addTo(routes);
+        new PageRoutes(new AnyNode(cell.ingress(), () -> KeyFinder.find(cell.ingress())))
+                .addTo(routes);
         HealthRoutes.add(routes, this);
         return routes;
     }

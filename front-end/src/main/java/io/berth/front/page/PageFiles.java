@@ -1,0 +1,49 @@
+package io.berth.front.page;
+
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Response;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The files of the page, which lie beside this class. They are the same for everybody. */
+final class PageFiles {
+    private static final Pattern NAME = Pattern.compile("[a-z-]+\\.[a-z]+");
+    private static final Map<String, String> TYPES =
+            Map.of(
+                    "html",
+                    "text/html",
+                    "css",
+                    "text/css",
+                    "js",
+                    "text/javascript",
+                    "svg",
+                    "image/svg+xml");
+
+    /** Scripts from these files alone, no text as markup, and no frame around it. */
+    private static final String POLICY =
+            "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+
+    private PageFiles() {}
+
+    static Response get(final String name) {
+        final String type =
+                NAME.matcher(name).matches()
+                        ? TYPES.get(name.substring(name.indexOf('.') + 1))
+                        : null;
+        try (InputStream in = type == null ? null : PageFiles.class.getResourceAsStream(name)) {
+            if (in == null) {
+                throw LambdaError.notFound("The page has no such file.");
+            }
+            return Response.of(200, type + "; charset=utf-8", in.readAllBytes())
+                    .header("Content-Security-Policy", POLICY)
+                    .header("Cross-Origin-Opener-Policy", "same-origin")
+                    .header("X-Content-Type-Options", "nosniff")
+                    .header("Cache-Control", "no-cache");
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+// Changes the page in place, so that focus, selection and scrolling outlive each refresh.
+
+/** @typedef {HTMLElement & {value: string}} Field */
+
+/**
+ * @param {string} selector
+ * @param {ParentNode} root
+ * @returns {HTMLElement}
+ */
+export function find(selector, root = document) {
+  const element = root.querySelector(selector);
+  if (!element) {
+    throw new Error(`the page has no ${selector}`);
+  }
+  return /** @type {HTMLElement} */ (element);
+}
+
+/** @param {string} selector of an input, a select or a textarea */
+export function field(selector) {
+  return /** @type {Field} */ (find(selector));
+}
+
+/**
+ * @param {Element} element
+ * @param {string} text
+ */
+export function setText(element, text) {
+  if (element.textContent !== text) {
+    element.textContent = text;
+  }
+}
+
+/**
+ * @param {Record<string, string>} texts by selector
+ * @param {ParentNode} root
+ */
+export function fill(texts, root = document) {
+  for (const [selector, text] of Object.entries(texts)) {
+    setText(find(selector, root), text);
+  }
+}
+
+/** @param {string} template its selector */
+export function copyOf(template) {
+  const { content } = /** @type {HTMLTemplateElement} */ (find(template));
+  return document.importNode(find("*", content), true);
+}
+
+/**
+ * Gives a parent one child for each item. An item keeps the child that its key had before.
+ * @template T
+ * @param {Element} parent
+ * @param {string} template
+ * @param {Iterable<readonly [string | number, T]>} items with their keys
+ * @param {(row: HTMLElement, item: T, key: string) => void} show
+ */
+export function showRows(parent, template, items, show) {
+  const wanted = new Map(Array.from(items, ([key, item]) => [String(key), item]));
+  /** @type {Map<string, HTMLElement>} */
+  const kept = new Map();
+  for (const row of /** @type {HTMLElement[]} */ ([...parent.children])) {
+    const key = row.dataset.key ?? "";
+    if (wanted.has(key)) {
+      kept.set(key, row);
+    } else {
+      row.remove();
+    }
+  }
+  let place = parent.firstElementChild;
+  for (const [key, item] of wanted) {
+    const row = kept.get(key) ?? copyOf(template);
+    row.dataset.key = key;
+    show(row, item, key);
+    if (row === place) {
+      place = row.nextElementSibling;
+    } else {
+      parent.insertBefore(row, place);
+    }
+  }
+}
