@@ -52,6 +52,10 @@ final class RecordedAnswers {
         if (recorded.has("Error") && !recorded.has("Message")) {
             recorded.set("message", recorded.at("/Error/Message"));
         }
+        if (!recorded.has("Type")
+                && recorded.at("/Error/Code").asText().equals("InvalidParameterValueException")) {
+            actual.remove("Type"); // Lambda has it in most of these, Berth in all
+        }
         if (name.startsWith("~")) {
             recorded.remove("message");
             actual.remove("message");
