@@ -227,7 +227,7 @@ final class Invocations {
     }
 
     /** So long after a revoke a run may begin whose payload was on its way (rule 42). */
-    private long transferNs(final long payloadLength) {
+    long transferNs(final long payloadLength) {
         return payloadLength > PayloadLimits.INLINE && state.level.isAtLeast(2)
                 ? PayloadLimits.LONGEST_TRANSFER_NS
                 : 0;

@@ -119,6 +119,7 @@ final class SharedSandboxes {
                     sandbox,
                     state.nowNs()
                             + state.settings.placementExpiryNs()
+                            + core.invocations.transferNs(state.settings.maxPayloadLength())
                             + table.get(sandbox, SandboxTable.TIMEOUT_NS)
                             + state.settings.timeoutMarginNs());
         }

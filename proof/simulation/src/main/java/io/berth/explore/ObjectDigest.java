@@ -17,7 +17,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ObjectDigest {
     private static final String[] PACKAGES = {
-        "io.berth.client.protocol.", "io.berth.worker.protocol.", "io.berth.simulation."
+        "io.berth.client.protocol.",
+        "io.berth.worker.protocol.",
+        "io.berth.simulation.",
+        "io.berth.wire.SendWindow",
+        "io.berth.wire.ReceiveWindow"
     };
 
     private static final ClassValue<Shape> SHAPES =

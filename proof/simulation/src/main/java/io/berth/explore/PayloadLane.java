@@ -1,22 +1,48 @@
 package io.berth.explore;
 
+import io.berth.schemas.payload.ChunkDecoder;
+import io.berth.schemas.payload.CloseRunDecoder;
+import io.berth.schemas.payload.CreditDecoder;
 import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.schemas.payload.OpenRunDecoder;
+import io.berth.schemas.payload.PayloadWantedDecoder;
 import io.berth.schemas.payload.ResultDecoder;
+import io.berth.schemas.payload.ResultOfferDecoder;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunRefusedDecoder;
 import io.berth.schemas.payload.RunStatusDecoder;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The payload connection of one client and one worker: in order each way, until it breaks. */
 final class PayloadLane {
+    private static final Map<Integer, String> OF_TRANSFERS =
+            Map.of(
+                    OpenRunDecoder.TEMPLATE_ID,
+                    "placement",
+                    PayloadWantedDecoder.TEMPLATE_ID,
+                    "payload wanted",
+                    ResultOfferDecoder.TEMPLATE_ID,
+                    "result offered",
+                    ChunkDecoder.TEMPLATE_ID,
+                    "chunk",
+                    CreditDecoder.TEMPLATE_ID,
+                    "credit",
+                    CloseRunDecoder.TEMPLATE_ID,
+                    "end of the run");
+
     /** One message. */
     record Message(byte[] bytes, long digest, Runnable delivery) {
         /** For people. */
         String text() {
             final MessageHeaderDecoder header = new MessageHeaderDecoder();
             final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+            final String ofTransfer = OF_TRANSFERS.get(header.wrap(buffer, 0).templateId());
+            if (ofTransfer != null) {
+                return ofTransfer;
+            }
             final String what =
                     switch (header.wrap(buffer, 0).templateId()) {
                         case RunDecoder.TEMPLATE_ID -> "payload";

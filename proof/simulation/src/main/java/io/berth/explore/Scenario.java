@@ -139,6 +139,15 @@ public final class Scenario {
                             s.startTimeoutNs = 5_000 * MS;
                             s.tenantConcurrency = tenantLimit;
                             s.maxClients = 4;
+                            calls.stream()
+                                    .flatMap(List::stream)
+                                    .forEach(
+                                            call ->
+                                                    s.maxPayloadLength =
+                                                            Math.max(
+                                                                    s.maxPayloadLength,
+                                                                    call.transfer()
+                                                                            .payloadLength()));
                             s.maxRequestSlots = 16;
                             s.maxTenants = 4;
                             s.maxFunctions = 4;

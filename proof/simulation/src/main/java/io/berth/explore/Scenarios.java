@@ -2,6 +2,8 @@ package io.berth.explore;
 
 import static io.berth.simulation.VirtualTime.SECOND;
 
+import io.berth.simulation.Transfer;
+import io.berth.wire.PayloadLimits;
 import java.util.List;
 
 /** The scenarios that are explored. */
@@ -128,6 +130,28 @@ public final class Scenarios {
                             .passes(4)
                             .fault(Fault.CUT, 1)
                             .after("call.0.0,in.0.0,out.0.0,run.0.0,call.1.0,in.1.0,out.1.0")
+                            .depth(8),
+                    Scenario.named(
+                                    "upload",
+                                    "two chunks of a payload are still under way; it is cut, cancelled or expires")
+                            .client(PLAIN.carrying(Transfer.small(PayloadLimits.INLINE + 1)))
+                            .client(PLAIN)
+                            .cancels(1)
+                            .passes(6)
+                            .fault(Fault.UNPLUG, 1)
+                            .fault(Fault.CRASH, 1)
+                            .after(
+                                    "call.0.0,in.0.0,out.0.0,run.0.0,reply.0.0,run.0.0,run.0.0,run.0.0")
+                            .depth(7),
+                    Scenario.named(
+                                    "stream",
+                                    "the first bytes of a result are under way; it is cut, cancelled or its worker dies")
+                            .client(SAFE.carrying(new Transfer(16, 33, true)))
+                            .cancels(1)
+                            .passes(6)
+                            .fault(Fault.UNPLUG, 1)
+                            .fault(Fault.CRASH, 1)
+                            .after("call.0.0,in.0.0,out.0.0,run.0.0,reply.0.0,run.0.0")
                             .depth(8),
                     Scenario.named("soup", "everything that can go wrong, once each, during a run")
                             .client(SAFE, PLAIN)

@@ -3,23 +3,23 @@ package io.berth.explore;
 import static io.berth.simulation.VirtualTime.MS;
 
 import io.berth.client.protocol.CallOutcome;
-import io.berth.client.protocol.ClientOutput;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
 import io.berth.simulation.SimulatedCall;
+import io.berth.simulation.TransferringClient;
+import io.berth.simulation.Wire;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client process: the real protocol class, and callers that follow a script. */
-final class SmallClient extends SmallPeer implements ClientOutput {
+final class SmallClient extends SmallPeer implements TransferringClient {
     /** The number of a call says whose it is. */
     static final int MAX_CALLS = 8;
 
     private static final int SLOTS = 2;
-    private static final int PAYLOAD_LENGTH = 8;
 
     private static final ClientSettings SETTINGS =
             ClientSettings.defaults()
@@ -75,13 +75,14 @@ final class SmallClient extends SmallPeer implements ClientOutput {
                         name,
                         "f",
                         spec.safeToRepeat(),
-                        PAYLOAD_LENGTH,
+                        spec.transfer(),
                         world.nowNs + spec.deadlineNs());
         world.checker.calls().onCall(call);
         world.trace(name, () -> "makes " + call);
         request.reset()
                 .functionId(functionId)
-                .payloadLength(PAYLOAD_LENGTH)
+                .payloadLength(spec.transfer().payloadLength())
+                .wantsStream(spec.transfer().isStream())
                 .deadlineNs(spec.deadlineNs())
                 .mayWait(spec.mayWait())
                 .safeToRepeat(spec.safeToRepeat());
@@ -142,6 +143,22 @@ final class SmallClient extends SmallPeer implements ClientOutput {
     @Override
     public boolean sendRun(final Placement placement, final Object attachment) {
         return send(placement, world.wire.run(placement, ((SimulatedCall) attachment).payload()));
+    }
+
+    @Override
+    public boolean sendOpenRun(
+            final Placement placement,
+            final Object attachment,
+            final InvokeRequest asked,
+            final long payloadId) {
+        final SimulatedCall call = (SimulatedCall) attachment;
+        return send(placement, world.wire.openRun(placement, asked, payloadId, call.payload()));
+    }
+
+    @Override
+    public boolean sendBulk(
+            final Placement placement, final DirectBuffer message, final int length) {
+        return send(placement, Wire.copy(message, length));
     }
 
     @Override

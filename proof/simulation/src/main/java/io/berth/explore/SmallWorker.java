@@ -162,6 +162,12 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
     @Override
     int poll() {
         int work = sandboxes.finishStops() ? 1 : 0;
+        for (final SandboxRun run : runs()) {
+            if (run.mayWrite() && run.written == 0) { // the rest comes with its end
+                protocol.onResultPart(
+                        localNowNs(), run.sandboxId, run.slot, run.token, run.next(Long.BYTES));
+            }
+        }
         work += protocol.poll(localNowNs());
         if (halts) {
             crash();

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.agrona.DirectBuffer;
 
 /** What callers were told: each call ends once, in time, and its end is true. */
 public final class CallChecker {
@@ -131,9 +132,10 @@ public final class CallChecker {
             throw new CheckFailure(call + " was told RAN and never began");
         }
         if (call.end == ClientEnd.RAN && call.reason == EndReason.NONE) {
+            final DirectBuffer result = call.resultOf(outcome);
             final boolean own =
-                    outcome.resultLength() == SandboxRun.RESULT_LENGTH
-                            && outcome.result().getLong(outcome.resultOffset()) == call.number;
+                    result.capacity() == call.transfer.resultLength()
+                            && CallBytes.areOf(call.number, result);
             if (!own) {
                 throw new CheckFailure(call + " was given a result that is not its own");
             }

@@ -267,6 +267,7 @@ final class Checker implements EntryObserver {
     }
 
     void onAnswered(final SimulatedWorker worker, final DirectBuffer message) {
+        cell.workerEvents.onAnswer(message);
         check(() -> refusals.onAnswer(worker, message));
     }
 

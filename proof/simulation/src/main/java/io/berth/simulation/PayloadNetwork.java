@@ -31,6 +31,8 @@ final class PayloadNetwork {
         }
     }
 
+    private static final String BULK = " bulk";
+
     private final World world;
     private final VirtualTime time;
 
@@ -39,6 +41,7 @@ final class PayloadNetwork {
 
     private final Map<String, Map<String, Lane>> lanes = new HashMap<>();
     private final Map<String, Long> delaysNs = new TreeMap<>();
+    private long bulkBytes;
 
     PayloadNetwork(final World world) {
         this.world = world;
@@ -79,6 +82,22 @@ final class PayloadNetwork {
         }
     }
 
+    /** As {@link #send}, by the connection for chunks, which keeps no order with the other. */
+    boolean sendBulk(
+            final String from,
+            final SimulatedProcess to,
+            final int length,
+            final Consumer<Long> delivery) {
+        final boolean hasLeft = send(from + BULK, to, delivery);
+        bulkBytes += hasLeft ? length : 0;
+        return hasLeft;
+    }
+
+    /** Of all chunks and credits that have left. */
+    long bulkBytes() {
+        return bulkBytes;
+    }
+
     /** From now on every message to this process takes at least this long. */
     void delayTo(final String name, final long delayNs) {
         delaysNs.put(name, delayNs);
@@ -91,6 +110,8 @@ final class PayloadNetwork {
                 "payloads", () -> one + " and " + other + " cut off for " + durationNs / MS + "ms");
         breakLane(lane(one, other), durationNs);
         breakLane(lane(other, one), durationNs);
+        breakLane(lane(one + BULK, other), durationNs);
+        breakLane(lane(other + BULK, one), durationNs);
     }
 
     private void breakLane(final Lane lane, final long durationNs) {

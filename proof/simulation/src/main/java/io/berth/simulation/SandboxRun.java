@@ -1,10 +1,10 @@
 package io.berth.simulation;
 
-import org.agrona.concurrent.UnsafeBuffer;
+import io.berth.wire.PayloadLimits;
+import org.agrona.DirectBuffer;
 
 /** What runs in a slot of a sandbox. */
 public final class SandboxRun {
-    static final int RESULT_LENGTH = 16;
 
     public final long sandboxId;
     public final int slot;
@@ -26,6 +26,11 @@ public final class SandboxRun {
     /** When its time limit is over, by the clock of its worker. */
     long dueNs;
 
+    int resultLength = CallBytes.HEAD;
+    public int written;
+    int taken;
+    private DirectBuffer result;
+
     SandboxRun(
             final long sandboxId,
             final int slot,
@@ -43,12 +48,30 @@ public final class SandboxRun {
         this.callNumber = callNumber;
     }
 
-    /** The result carries back what the payload carried, so that a mix-up shows. */
+    /**
+     * The rest of its result, which carries back what the payload carried, so that a mix-up shows.
+     */
     public byte[] result() {
-        final UnsafeBuffer result = new UnsafeBuffer(new byte[RESULT_LENGTH]);
-        result.putLong(0, callNumber);
-        result.putLong(8, token);
-        return result.byteArray();
+        return next(resultLength);
+    }
+
+    /** Whether it has more to write before its end, and is not held back. */
+    public boolean mayWrite() {
+        return resultLength % 2 == 1
+                && written < resultLength
+                && written - taken < PayloadLimits.WINDOW;
+    }
+
+    /** The next bytes of its result, at most so many. */
+    public byte[] next(final int most) {
+        if (result == null) {
+            result = CallBytes.of(callNumber, token, resultLength);
+        }
+        final byte[] part = new byte[Math.min(most, resultLength - written)];
+        result.getBytes(written, part);
+        written += part.length;
+        result = written == resultLength ? null : result;
+        return part;
     }
 
     @Override

@@ -1,8 +1,11 @@
 package io.berth.simulation;
 
+import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** One call that a simulated client makes: what was asked for, and what came of it. */
@@ -13,7 +16,17 @@ public final class SimulatedCall {
     final String client;
     final String function;
     final boolean safeToRepeat;
-    final int payloadLength;
+    final Transfer transfer;
+
+    /** Bytes of its payload that its caller has so far. */
+    int available;
+
+    /** Whether its caller takes what is streamed. */
+    boolean isReading = true;
+
+    MutableDirectBuffer stream = new ExpandableArrayBuffer();
+    int streamed;
+    private DirectBuffer payload;
 
     /** True time by which it must have ended, if its client lives. */
     long dueNs;
@@ -41,13 +54,14 @@ public final class SimulatedCall {
             final String client,
             final String function,
             final boolean safeToRepeat,
-            final int payloadLength,
+            final Transfer transfer,
             final long dueNs) {
         this.number = number;
         this.client = client;
         this.function = function;
         this.safeToRepeat = safeToRepeat;
-        this.payloadLength = payloadLength;
+        this.transfer = transfer;
+        available = transfer.payloadLength();
         this.dueNs = dueNs;
     }
 
@@ -57,9 +71,23 @@ public final class SimulatedCall {
 
     /** What its function is given. */
     public DirectBuffer payload() {
-        final UnsafeBuffer payload = new UnsafeBuffer(new byte[payloadLength]);
-        payload.putLong(0, number);
+        if (payload == null) {
+            payload = CallBytes.of(number, transfer.resultLength(), transfer.payloadLength());
+        }
         return payload;
+    }
+
+    /** What its caller has got of a function that returned. */
+    DirectBuffer resultOf(final CallOutcome outcome) {
+        return transfer.isStream()
+                ? new UnsafeBuffer(stream, 0, streamed)
+                : new UnsafeBuffer(outcome.resultBytes());
+    }
+
+    /** It has ended: a long history has no room for all payloads. */
+    void dropBytes() {
+        payload = null;
+        stream = null;
     }
 
     @Override

@@ -5,7 +5,6 @@ import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientEnd;
-import io.berth.client.protocol.ClientOutput;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.InvokeRequest;
@@ -15,12 +14,13 @@ import io.berth.worker.history.SourceKind;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client process: the real protocol class, with callers that call at random. */
-final class SimulatedClient extends SimulatedProcess implements ClientOutput {
+final class SimulatedClient extends SimulatedProcess implements TransferringClient {
     private static final int MIN_PAYLOAD = 16;
     private static final int[] AGAIN_PER_MILLE = {0, 700, 980};
 
@@ -40,6 +40,7 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
     private ClientProtocol protocol;
     private History history;
     private boolean closed;
+    private Transfer next;
 
     SimulatedClient(final World world, final String name) {
         super(name, world.time, world.random(name), world.trace, world.cluster);
@@ -73,12 +74,16 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
                         name(),
                         function,
                         safeToRepeat,
-                        isPlain || isSteady ? MIN_PAYLOAD : (int) act.between(MIN_PAYLOAD, 64),
+                        transfer(act),
                         time.nowNs() + deadlineNs);
         world.checker.onCall(call);
+        if (!isPlain && world.settings.transfers() && act.perMille(200)) {
+            pause(act, call);
+        }
         request.reset()
                 .functionHandle(protocol.function(World.tenantOf(function), function))
-                .payloadLength(call.payloadLength)
+                .payloadLength(call.transfer.payloadLength())
+                .wantsStream(call.transfer.isStream())
                 .deadlineNs(deadlineNs)
                 .beginWithinNs(beginWithinNs)
                 .mayWait(mayWait)
@@ -95,6 +100,36 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
         SimulatedHistory.asked(history, call, deadlineNs);
         call.callId = protocol.invoke(localNowNs(), request, call);
         return call;
+    }
+
+    /** What the next call carries. */
+    void carryNext(final Transfer transfer) {
+        next = transfer;
+    }
+
+    private Transfer transfer(final SimulationRandom act) {
+        final Transfer asked = next;
+        next = null;
+        if (asked != null) {
+            return asked;
+        }
+        if (!isPlain && world.settings.transfers() && act.perMille(300)) {
+            return Transfer.any(act);
+        }
+        return Transfer.small(
+                isPlain || isSteady ? MIN_PAYLOAD : (int) act.between(MIN_PAYLOAD, 64));
+    }
+
+    /** For a while its caller has only a part of a large payload, and reads no stream. */
+    private void pause(final SimulationRandom act, final SimulatedCall call) {
+        call.available = act.below(call.available);
+        call.isReading = false;
+        later(
+                act.between(0, 4 * SECOND),
+                () -> {
+                    call.available = call.transfer.payloadLength();
+                    call.isReading = true;
+                });
     }
 
     /** One random act of a caller. */
@@ -255,15 +290,46 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
 
     @Override
     public boolean sendRun(final Placement placement, final Object attachment) {
+        final SimulatedCall call = (SimulatedCall) attachment;
+        return send(placement, call, sent -> world.wire.run(sent, call.payload()));
+    }
+
+    @Override
+    public boolean sendOpenRun(
+            final Placement placement,
+            final Object attachment,
+            final InvokeRequest asked,
+            final long payloadId) {
+        final SimulatedCall call = (SimulatedCall) attachment;
+        return send(
+                placement,
+                call,
+                sent -> world.wire.openRun(sent, asked, payloadId, call.payload()));
+    }
+
+    @Override
+    public boolean sendBulk(
+            final Placement placement, final DirectBuffer message, final int length) {
         final SimulatedWorker worker = world.workerAt(placement.endpoint);
-        SimulatedHistory.leaves(history, (SimulatedCall) attachment, placement);
+        final byte[] copy = Wire.copy(message, length);
+        final long replyTo = -world.replyTo(this, life());
+        return world.payloads.sendBulk(
+                name(), worker, length, toLife -> worker.onCaller(copy, replyTo));
+    }
+
+    private boolean send(
+            final Placement placement,
+            final SimulatedCall call,
+            final Function<Placement, byte[]> encoder) {
+        final SimulatedWorker worker = world.workerAt(placement.endpoint);
+        SimulatedHistory.leaves(history, call, placement);
         final Placement copy = new Placement();
         copy.copyFrom(placement);
         if (random.perMille(world.settings.forgedMacPerMille())) {
             copy.mac[random.below(Placement.MAC_LENGTH)] ^= 1;
             world.counts.add(FaultKind.FORGED_PLACEMENTS);
         }
-        final byte[] message = world.wire.run(copy, ((SimulatedCall) attachment).payload());
+        final byte[] message = encoder.apply(copy);
         final long replyTo = world.replyTo(this, life());
         trace.add(
                 name(), () -> "sends the payload of " + copy.invocationId + " to " + worker.name());
@@ -284,6 +350,7 @@ final class SimulatedClient extends SimulatedProcess implements ClientOutput {
         open.remove(call.number);
         SimulatedHistory.ended(history, call, outcome);
         world.checker.onCallEnded(call, outcome);
+        call.dropBytes();
         perhapsCallAgain(call);
     }
 

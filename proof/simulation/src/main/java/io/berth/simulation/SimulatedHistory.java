@@ -18,6 +18,7 @@ import io.berth.worker.history.ProcessKey;
 import io.berth.worker.history.ResultHash;
 import io.berth.worker.history.RunOutcome;
 import io.berth.worker.history.SourceKind;
+import io.berth.worker.history.StreamHash;
 import io.berth.worker.history.Strike;
 import java.util.Map;
 import java.util.Set;
@@ -166,12 +167,15 @@ final class SimulatedHistory {
                 ran ? outcomeOf(outcome.reason()) : RunOutcome.NONE,
                 outcome.invocationId(),
                 outcome.token(),
-                !ran || outcome.result() == null
-                        ? 0
-                        : ResultHash.of(
-                                outcome.result(), outcome.resultOffset(), outcome.resultLength()),
+                !ran || outcome.result() == null ? 0 : hashOf(call, outcome),
                 outcome.functionId(),
                 outcome.run());
+    }
+
+    private static long hashOf(final SimulatedCall call, final CallOutcome outcome) {
+        return call.transfer.isStream() && outcome.reason() == EndReason.NONE
+                ? new StreamHash().add(call.stream, 0, call.streamed).value()
+                : ResultHash.of(outcome.resultBytes());
     }
 
     private static RunOutcome outcomeOf(final EndReason reason) {

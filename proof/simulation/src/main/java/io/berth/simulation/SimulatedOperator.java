@@ -25,6 +25,7 @@ import io.berth.placement.OperatorRequests.RaiseCellEpoch;
 import io.berth.placement.OperatorRequests.RestoreZone;
 import io.berth.placement.OperatorRequests.SetBookings;
 import io.berth.placement.OperatorRequests.SetLease;
+import io.berth.placement.OperatorRequests.SetMaxPayload;
 import io.berth.placement.OperatorRequests.SetPerSandbox;
 import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
@@ -32,6 +33,7 @@ import io.berth.placement.OperatorRequests.UndrainWorker;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.BookingMode;
+import io.berth.wire.PayloadLimits;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -59,6 +61,9 @@ final class SimulatedOperator extends SimulatedProcess {
     CellSettings cell() {
         if (cell == null) {
             cell = world.workload.cell();
+            if (world.settings.transfers()) {
+                cell = cell.with(settings -> settings.maxPayloadLength = PayloadLimits.WHOLE);
+            }
         }
         return cell;
     }
@@ -124,6 +129,9 @@ final class SimulatedOperator extends SimulatedProcess {
             send(log -> log.receive(0, new SetLease(session, id, leaseNs)));
         } else if (act < 50) {
             send(log -> log.receive(0, new ListHeldCalls(session, id, 0)));
+        } else if (act < 60 && world.settings.transfers()) {
+            final int length = random.perMille(300) ? PayloadLimits.INLINE : PayloadLimits.WHOLE;
+            send(log -> log.receive(0, new SetMaxPayload(session, id, length)));
         }
     }
 

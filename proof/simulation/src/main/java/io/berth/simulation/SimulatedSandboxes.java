@@ -3,6 +3,7 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 
 import io.berth.schemas.payload.RunEnd;
+import io.berth.wire.PayloadLimits;
 import java.util.function.Supplier;
 
 /**
@@ -114,6 +115,9 @@ final class SimulatedSandboxes extends WorkerSandboxes {
     protected void onRun(final Sandbox sandbox, final SandboxRun run, final long timeoutNs) {
         run.dueNs = worker.localNowNs() + timeoutNs;
         world.checker.onBegin(worker, run);
+        if (run.mayWrite()) {
+            writeLater(sandbox, run);
+        }
         endAfter(
                 run.number > 0
                         ? world.script.bookedRunNs(random, timeoutNs)
@@ -121,6 +125,26 @@ final class SimulatedSandboxes extends WorkerSandboxes {
                 sandbox,
                 run,
                 () -> world.script.fails(random) ? RunEnd.FAILED : RunEnd.COMPLETED);
+    }
+
+    private void writeLater(final Sandbox sandbox, final SandboxRun run) {
+        worker.inside(
+                random.between(0, 30 * MS),
+                () -> {
+                    if (sandbox.slots[run.slot] == run && !run.interrupted) {
+                        if (run.mayWrite()) {
+                            final byte[] part = run.next(1 + random.below(PayloadLimits.INLINE));
+                            worker.protocol()
+                                    .onResultPart(
+                                            worker.localNowNs(),
+                                            run.sandboxId,
+                                            run.slot,
+                                            run.token,
+                                            part);
+                        }
+                        writeLater(sandbox, run);
+                    }
+                });
     }
 
     @Override

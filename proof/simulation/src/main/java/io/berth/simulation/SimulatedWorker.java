@@ -4,7 +4,6 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.history.HistoryFeed;
-import io.berth.schemas.payload.MessageHeaderDecoder;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.wire.BookingMark;
@@ -28,9 +27,6 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
     private final String registeredName;
     private final int place;
     private final int number;
-
-    /** What a caller said last. */
-    private final DirectBuffer fromCaller = new UnsafeBuffer();
 
     private PlacementVerifier verifier;
     private WorkerProtocol protocol;
@@ -204,19 +200,19 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
     // ---- what callers say
 
     void onCaller(final byte[] message, final long replyTo) {
-        fromCaller.wrap(message);
-        protocol.onCallerMessage(localNowNs(), replyTo, fromCaller, 0, message.length);
+
+        protocol.onCallerMessage(
+                localNowNs(), replyTo, new UnsafeBuffer(message), 0, message.length);
     }
 
     /**
-     * Whether the payload that came last is whole, under a placement that the balancer made; that
-     * of a booking tells no length.
+     * Whether the payload of the run that begins is whole, under a placement that the balancer
+     * made; that of a booking tells no length.
      */
     boolean mayBelieveThePayload() {
-        final RunDecoder run =
-                new RunDecoder().wrapAndApplyHeader(fromCaller, 0, new MessageHeaderDecoder());
+        final RunDecoder run = sandboxes.beginning;
         final long length = run.payloadLength();
-        return (BookingMark.isBooking(length) || run.bodyLength() == length)
+        return (BookingMark.isBooking(length) || sandboxes.beginningLength == length)
                 && verifier.verify(run);
     }
 
@@ -273,6 +269,11 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
     public boolean sendToCaller(final long replyTo, final DirectBuffer message, final int length) {
         world.checker.onAnswered(this, message);
         return world.reply(this, replyTo, Wire.copy(message, length));
+    }
+
+    @Override
+    public boolean takesChunks(final long replyTo) {
+        return true;
     }
 
     @Override

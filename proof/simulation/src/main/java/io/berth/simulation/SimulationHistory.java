@@ -62,6 +62,7 @@ public record SimulationHistory(
         map.put("restores", settings.restores());
         map.put("bookings", settings.bookings());
         map.put("sharing", settings.sharing());
+        map.put("transfers", settings.transfers());
         map.put("walkEvery", settings.walkEvery());
         map.put("acts", settings.acts().byStream());
         return map;
@@ -89,6 +90,7 @@ public record SimulationHistory(
                         fields.truth("restores"),
                         fields.truth("bookings"),
                         Boolean.TRUE.equals(map.get("sharing")), // not in older files
+                        Boolean.TRUE.equals(map.get("transfers")), // not in older files
                         ActSelection.ofStreams(fields.acts()));
         fields.truth("wire"); // says nothing any more: every run encodes its messages
         return new SimulationHistory(

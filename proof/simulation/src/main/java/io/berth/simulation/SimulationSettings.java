@@ -19,6 +19,7 @@ package io.berth.simulation;
  *     since.
  * @param bookings whether clients ask for bookings.
  * @param sharing whether operators give functions several slots a sandbox.
+ * @param transfers whether payloads and results go in chunks, too.
  * @param acts which acts of the plan are performed.
  */
 public record SimulationSettings(
@@ -37,6 +38,7 @@ public record SimulationSettings(
         boolean restores,
         boolean bookings,
         boolean sharing,
+        boolean transfers,
         ActSelection acts) {
     private static final int WALK_EVERY = 16;
 
@@ -45,7 +47,7 @@ public record SimulationSettings(
 
     /**
      * Faults on, four clients, four workers; in every other eight seeds clients book, in every
-     * other 32 sandboxes are shared.
+     * other 32 sandboxes are shared, in every other 64 there are transfers.
      */
     public static SimulationSettings withSeed(final long seed) {
         final Mix mix = Mix.of(seed);
@@ -61,6 +63,7 @@ public record SimulationSettings(
                             copy.mix = mix;
                             copy.bookings = (seed & 8) != 0;
                             copy.sharing = (seed & 32) != 0 && !scarce;
+                            copy.transfers = (seed & 64) != 0 && !scarce;
                         });
     }
 
@@ -137,6 +140,11 @@ public record SimulationSettings(
         return copy().with(copy -> copy.sharing = shared);
     }
 
+    /** The same, with large payloads and streams or without. */
+    public SimulationSettings withTransfers(final boolean wanted) {
+        return copy().with(copy -> copy.transfers = wanted);
+    }
+
     /** The same with only these acts. */
     public SimulationSettings withActs(final ActSelection selected) {
         return copy().with(copy -> copy.acts = selected);
@@ -169,6 +177,7 @@ public record SimulationSettings(
         copy.restores = restores;
         copy.bookings = bookings;
         copy.sharing = sharing;
+        copy.transfers = transfers;
         copy.acts = acts;
         return copy;
     }
@@ -190,6 +199,7 @@ public record SimulationSettings(
         private boolean restores;
         private boolean bookings;
         private boolean sharing;
+        private boolean transfers;
         private ActSelection acts = ActSelection.ALL;
 
         private SimulationSettings with(final java.util.function.Consumer<Copy> change) {
@@ -210,6 +220,7 @@ public record SimulationSettings(
                     restores,
                     bookings,
                     sharing,
+                    transfers,
                     acts);
         }
     }

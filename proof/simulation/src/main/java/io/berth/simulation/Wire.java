@@ -1,6 +1,7 @@
 package io.berth.simulation;
 
 import io.berth.client.protocol.ClientProtocol;
+import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
 import io.berth.client.transport.RunPublisher;
 import io.berth.cluster.EgressPublisher;
@@ -165,6 +166,16 @@ public final class Wire {
     /** What a client sends to a worker: a placement with its payload. */
     public byte[] run(final Placement placement, final DirectBuffer payload) {
         runs.run(0, placement, payload, 0, payload.capacity());
+        return toWorker;
+    }
+
+    /** The same for a call that wants a stream, or whose payload follows in chunks. */
+    public byte[] openRun(
+            final Placement placement,
+            final InvokeRequest request,
+            final long payloadId,
+            final DirectBuffer payload) {
+        runs.openRun(0, placement, request, payloadId, payload, 0);
         return toWorker;
     }
 

@@ -1,8 +1,13 @@
 package io.berth.simulation;
 
+import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.schemas.payload.PayloadWantedDecoder;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import org.agrona.DirectBuffer;
 
 /**
  * What workers did and told, from their own side: which tokens began, and how each was settled. A
@@ -25,6 +30,10 @@ final class WorkerEventChecker {
 
     private final Map<Long, Long> begunInvocations = new HashMap<>();
     private final Map<EventKey, Event> events = new HashMap<>();
+
+    /** Tokens under which a worker has asked for chunks. */
+    private final Set<Long> receiving = new HashSet<>();
+
     private final Map<TokenKey, WorkerEventKind> settled = new HashMap<>();
 
     private long count;
@@ -93,6 +102,15 @@ final class WorkerEventChecker {
         return settled.containsKey(new TokenKey(incarnation, token));
     }
 
+    /** A worker says something to a caller. */
+    void onAnswer(final DirectBuffer message) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(message, 0);
+        if (header.templateId() == PayloadWantedDecoder.TEMPLATE_ID) {
+            receiving.add(
+                    new PayloadWantedDecoder().wrapAndApplyHeader(message, 0, header).token());
+        }
+    }
+
     /** An event is sent, perhaps again: always the same, and at most one end of a run. */
     void onEvent(
             final RunningWorker worker,
@@ -123,7 +141,7 @@ final class WorkerEventChecker {
                 onEnd(worker, kind, token);
             }
             case BOOKING_RUNS -> {
-                if (lastRun(token) == 0) {
+                if (lastRun(token) == 0 && !receiving.contains(token)) {
                     throw new CheckFailure(worker.name() + " says that it runs: token " + token);
                 }
             }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The sandboxes of one life of a worker. What the protocol asks for is checked here; the world
@@ -51,6 +53,11 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
 
     /** Also what is being started or stopped. */
     protected final Map<Long, Sandbox> sandboxes = new TreeMap<>();
+
+    /** The placement and the bytes of payload of what begins, during {@link #onRun}. */
+    RunDecoder beginning;
+
+    int beginningLength;
 
     private final RunningWorker worker;
 
@@ -123,6 +130,11 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
                             + " in a slot that runs token "
                             + sandbox.slots[slot].token);
         }
+        final DirectBuffer payload =
+                new UnsafeBuffer(input.payload(), input.payloadOffset(), input.payloadLength());
+        if (run.bodyLength() == 0 && !CallBytes.areOf(payload.getLong(0), payload)) {
+            throw new CheckFailure(worker.name() + " runs a payload that is not whole");
+        }
         sandbox.slots[slot] =
                 new SandboxRun(
                         sandboxId,
@@ -131,7 +143,11 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
                         BookingMark.isBooking(run.payloadLength()) ? run.sequence() : 0,
                         run.invocationId(),
                         sandbox.functionId,
-                        run.buffer().getLong(run.limit() + RunDecoder.bodyHeaderLength()));
+                        payload.getLong(0));
+        sandbox.slots[slot].resultLength =
+                (int) Math.max(CallBytes.HEAD, CallBytes.wordOf(payload));
+        beginning = run;
+        beginningLength = input.payloadLength();
         onRun(sandbox, sandbox.slots[slot], run.timeoutNs());
     }
 
@@ -144,6 +160,12 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
             sandbox.retired = sandbox.slots.length > 1;
             onInterrupt(sandbox, run);
         }
+    }
+
+    @Override
+    public final void resultTaken(
+            final long sandboxId, final int sandboxSlot, final long token, final int bytes) {
+        sandboxes.get(sandboxId).slots[sandboxSlot].taken += bytes;
     }
 
     /** It is to start. */

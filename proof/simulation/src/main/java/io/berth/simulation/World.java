@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Everything that exists in one simulation. */
 final class World {
@@ -121,13 +122,17 @@ final class World {
     }
 
     /**
+     * @param replyTo negated: by the connection for chunks.
      * @return false if it is certain that nothing left.
      */
     boolean reply(final SimulatedWorker from, final long replyTo, final byte[] message) {
-        final Caller caller = callers.get(replyTo);
+        final Caller caller = callers.get(Math.abs(replyTo));
         if (caller.life != caller.client.life() || !caller.client.isRunning()) {
             return true;
         }
-        return payloads.send(from.name(), caller.client, life -> caller.client.onReply(message));
+        final Consumer<Long> delivery = life -> caller.client.onReply(message);
+        return replyTo < 0
+                ? payloads.sendBulk(from.name(), caller.client, message.length, delivery)
+                : payloads.send(from.name(), caller.client, delivery);
     }
 }

@@ -56,6 +56,13 @@ final class MutantScenarios {
         histories.put("a worker that begins anew amid a run", this::newLife);
         histories.put("a run past its time limit beside another", this::sharedSandbox);
         BookingScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> booked(name)));
+        TransferScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> transfer(name)));
+    }
+
+    private void transfer(final String name) {
+        final TransferScenarios scenarios = new TransferScenarios(tampering);
+        scenario = scenarios.scenario();
+        scenarios.run(name);
     }
 
     /** The first is answered after 5 s; the second runs until 8.5 s; the third comes in between. */

@@ -30,6 +30,7 @@ final class Scenario {
             final int clients,
             final int workers,
             final boolean bookings,
+            final boolean transfers,
             final long runNs,
             final Tampering tampering) {
         simulation =
@@ -38,6 +39,7 @@ final class Scenario {
                                 .withProcesses(clients, workers)
                                 .withMix(Mix.PLAIN)
                                 .withBookings(bookings)
+                                .withTransfers(transfers)
                                 .withoutFaults(),
                         tampering);
         world = simulation.world();
@@ -62,13 +64,18 @@ final class Scenario {
     }
 
     static Scenario with(final int workers, final long runNs, final Tampering tampering) {
-        return new Scenario(1, workers, false, runNs, tampering);
+        return new Scenario(1, workers, false, false, runNs, tampering);
     }
 
     /** Clients that book. */
     static Scenario booking(
             final int clients, final int workers, final long runNs, final Tampering tampering) {
-        return new Scenario(clients, workers, true, runNs, tampering);
+        return new Scenario(clients, workers, true, false, runNs, tampering);
+    }
+
+    /** Two clients that book, one worker, and payloads of any length. */
+    static Scenario transferring(final Tampering tampering) {
+        return new Scenario(2, 1, true, true, 10 * MS, tampering);
     }
 
     /** Runs that begin from now on last this long. */
@@ -77,12 +84,16 @@ final class Scenario {
     }
 
     static FunctionSettings settings(final long reserved) {
+        return settings(reserved, 5 * SECOND);
+    }
+
+    static FunctionSettings settings(final long reserved, final long timeoutNs) {
         return new FunctionSettings(
                 World.tenantOf(FUNCTION),
                 FUNCTION,
                 SandboxKind.SYNTHETIC,
                 "",
-                5 * SECOND,
+                timeoutNs,
                 60 * SECOND,
                 10 * MS,
                 64,

@@ -36,7 +36,10 @@ class SimulationTest {
     void shouldLeaveWhatIsProvisionedWhileTheDeathOfALargeWorkerIsSweptUp() {
         // Another function wanted room while what had died still counted as provisioned.
         final SimulationSettings settings =
-                SimulationSettings.withSeed(10_291).withSharing(false).withEntries(3_000);
+                SimulationSettings.withSeed(10_291)
+                        .withSharing(false)
+                        .withTransfers(false)
+                        .withEntries(3_000);
         assertTrue(new Simulation(settings).run().entries() > 3_000);
     }
 
@@ -58,7 +61,10 @@ class SimulationTest {
     })
     void shouldBeFollowedByTheTwin(final long seed, final String what) {
         final SimulationSettings settings =
-                SimulationSettings.withSeed(seed).withBookings(true).withSharing(false);
+                SimulationSettings.withSeed(seed)
+                        .withBookings(true)
+                        .withSharing(false)
+                        .withTransfers(false);
         assertTrue(new Simulation(settings).run().entries() >= settings.entries(), what);
     }
 

@@ -93,6 +93,11 @@ final class EntryReader {
                     case "setBookings" -> setBookings(command);
                     case "setPerSandbox" -> setPerSandbox(command);
                     case "setLease" -> setLease(command.number("leaseNs"));
+                    case "setMaxPayload" -> {
+                        final int length = (int) command.number("maxPayloadLength");
+                        cell.settings = cell.settings.with(s -> s.maxPayloadLength = length);
+                        yield "NONE";
+                    }
                     case "setTenant" -> setTenant(command, result);
                     case "setPolicy" -> {
                         cell.change(command.<PolicySettings>argument("policy"));
@@ -280,6 +285,7 @@ final class EntryReader {
             invocation.client = client;
             invocation.slot = slot;
             invocation.sequence = sequence;
+            invocation.payloadLength = request.payloadLength;
             invocation.function = cell.functions.get(request.functionId);
             invocation.priority = (int) invoke.number("priority");
             invocation.zone = (int) invoke.number("zone");

@@ -139,7 +139,10 @@ final class NaiveCell extends NaiveSweeps {
         }
         return invocation.isBooking()
                 ? invocation.endsByNs
-                : expiryNs + invocation.box.timeoutNs + settings.timeoutMarginNs();
+                : expiryNs
+                        + invocation.box.timeoutNs
+                        + transferNs(invocation.payloadLength)
+                        + settings.timeoutMarginNs();
     }
 
     private void due(final Invocation invocation) {
@@ -321,7 +324,10 @@ final class NaiveCell extends NaiveSweeps {
 
     /** A run that goes on under a booking may take as long as it is allowed to. */
     private long endsByNs(final Invocation invocation) {
-        return nowNs + invocation.box.timeoutNs + settings.timeoutMarginNs();
+        return nowNs
+                + invocation.box.timeoutNs
+                + transferNs(settings.maxPayloadLength())
+                + settings.timeoutMarginNs();
     }
 
     void revoke(final Invocation invocation) {

@@ -356,6 +356,7 @@ abstract class NaiveFleet extends NaiveState {
                     nowNs
                             + settings.placementExpiryNs()
                             + box.timeoutNs
+                            + transferNs(settings.maxPayloadLength())
                             + settings.timeoutMarginNs();
             box.holders().forEach(holder -> holder.isChosen |= holder.isBooking());
         }
@@ -407,5 +408,10 @@ abstract class NaiveFleet extends NaiveState {
         boxes.put(box.id, box);
         box.worker.boxes.put(box.id, box);
         box.function.boxes.add(box);
+    }
+
+    /** A payload in chunks may take two minutes. */
+    static long transferNs(final long payloadLength) {
+        return payloadLength > 65_536 ? 120_000_000_000L : 0;
     }
 }

@@ -407,6 +407,7 @@ final class NaiveRecords {
         Function function;
         int priority;
         int zone;
+        long payloadLength;
         long arrivedNs;
         long deadlineAtNs;
 

@@ -33,7 +33,7 @@ final class ClientMutants {
                             "forgets that the payload has left",
                             "15",
                             "RequestSender",
-                            "slot.payloadLeft = true;",
+                            "slot.payloadLeft |= !slot.call.request.isLarge();",
                             "",
                             "was told NOT_RUN",
                             scenario("a worker that lives through its grace")),

@@ -34,6 +34,8 @@ class HistoryMutantsTest {
         "begins again what has ended, AT_MOST_ONCE",
         "takes any certificate, PLACED_BEFORE_BEGUN",
         "runs what it has revoked, AT_MOST_ONCE",
+        "transfer: says NOT_RUN after the last chunk of a payload, NOT_RUN_NEVER_BEGINS",
+        "transfer: ends a stream without its last part, RAN_AS_TOLD",
     })
     void shouldBeFoundByTheHistoryAlone(final String name, final String promise) {
         final Mutant mutant =

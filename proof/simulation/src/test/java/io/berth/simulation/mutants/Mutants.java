@@ -16,6 +16,7 @@ final class Mutants {
                         WorkerMutants.all(),
                         ClientMutants.all(),
                         BookingMutants.all(),
+                        TransferMutants.all(),
                         SharingMutants.all())
                 .flatMap(List::stream)
                 .toList();

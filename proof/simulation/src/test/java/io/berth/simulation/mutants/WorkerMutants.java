@@ -119,7 +119,7 @@ final class WorkerMutants {
                             "begins what is not whole",
                             "22",
                             "RunAdmission",
-                            "return !isWhole(run) || run.token() == 0",
+                            "return !isWhole(run, input.open == null ? 0 : input.open.transferLength()) || run.token() == 0",
                             "return run.token() == 0",
                             "its payload is not whole",
                             scenario("a payload that is cut short")));
