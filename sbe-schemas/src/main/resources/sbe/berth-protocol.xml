@@ -40,6 +40,7 @@
       <choice name="safeToRepeat" description="may run more than once">1</choice>
       <choice name="previousEnded" description="the request before in this slot has ended for the caller">2</choice>
       <choice name="mayBook" description="the placement may last: a booking; from feature level 2 on">3</choice>
+      <choice name="outlivesClient" description="a run that has begun goes on when the grace of its client ends; from feature level 2 on">4</choice>
     </set>
     <enum name="RejectReason" encodingType="uint8" description="Why the balancer said no; part of the contract">
       <validValue name="NONE" description="no rejection">0</validValue>

@@ -9,10 +9,13 @@ import io.berth.placement.ClientMessages.ClientWelcome;
 import io.berth.placement.ClientMessages.HelloRejected;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.DeadlineQueue;
+import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RequestSlotTable;
+import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.wire.InvokeFlags;
 
 /**
  * Client ids: made and resumed by Hello, outliving their session by the grace, gone when nothing of
@@ -286,13 +289,24 @@ final class ClientSessions {
         for (int i = 0; i < SWEEP_SLOTS && cursor < count && core.steps.areLeft(); i++, cursor++) {
             final int slot = clients.get(client, ClientTable.SLOT_BASE) + cursor;
             if (slots.get(slot, RequestSlotTable.STATE) == RequestSlotTable.OPEN) {
-                core.invocations.cancel(slots.get(slot, RequestSlotTable.INVOCATION));
+                giveUp(client, slots.get(slot, RequestSlotTable.INVOCATION));
             }
         }
         clients.set(client, ClientTable.SWEEP_CURSOR, cursor);
         if (cursor == count) {
             endSweep(client);
             expireIfDone(client);
+        }
+    }
+
+    private void giveUp(final int client, final int invocation) {
+        final InvocationTable table = state.invocations;
+        if (clients.get(client, ClientTable.LEAVING) == GRACE_OVER
+                && (table.get(invocation, InvocationTable.FLAGS) & InvokeFlags.OUTLIVES_CLIENT) != 0
+                && table.get(invocation, InvocationTable.STATE) == InvocationState.PLACED.value()) {
+            core.invocations.release(invocation);
+        } else {
+            core.invocations.cancel(invocation);
         }
     }
 

@@ -17,6 +17,7 @@ import io.berth.placement.state.CellTable;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.wire.InvokeFlags;
 import org.junit.jupiter.api.Test;
 
 class ClientRulesTest {
@@ -103,6 +104,26 @@ class ClientRulesTest {
         assertFalse(cell.out.has("ended"), "no one is there to be told");
         client.invoke(1, 1, function, 0);
         assertEquals(RejectReason.UNKNOWN_CLIENT, cell.out.last("clientUnknown").args()[2]);
+    }
+
+    @Test
+    void shouldLetARunOutliveTheGraceOfItsClientButNothingThatWaits() {
+
+        final Cell.Worker worker = cell.worker("w1");
+        final int flags = Cell.MAY_WAIT | InvokeFlags.OUTLIVES_CLIENT;
+        client.invoke(0, 1, function, flags, 60_000);
+        final long sandbox = worker.startLast();
+        final long token = cell.out.last("placed").longArg(5);
+        client.invoke(1, 1, function, flags, 60_000);
+        cell.closeSession(client.session);
+        for (int i = 0; i < 21; i++) {
+            cell.pass(500);
+            worker.pulse();
+        }
+        assertFalse(cell.out.has("cancelRun"));
+        assertEquals(1, cell.machine.state().invocations.size());
+        worker.event(WorkerEventKind.COMPLETED, sandbox, token);
+        assertEquals(0, cell.machine.state().clients.size());
     }
 
     @Test

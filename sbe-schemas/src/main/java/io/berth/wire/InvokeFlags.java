@@ -8,6 +8,7 @@ public final class InvokeFlags {
     public static final int SAFE_TO_REPEAT = InvokeFlagsEncoder.safeToRepeat((short) 0, true);
     public static final int PREVIOUS_ENDED = InvokeFlagsEncoder.previousEnded((short) 0, true);
     public static final int MAY_BOOK = InvokeFlagsEncoder.mayBook((short) 0, true);
+    public static final int OUTLIVES_CLIENT = InvokeFlagsEncoder.outlivesClient((short) 0, true);
     private static final int FIRST_FLAGS = MAY_WAIT | SAFE_TO_REPEAT | PREVIOUS_ENDED;
 
     private InvokeFlags() {}
@@ -16,6 +17,6 @@ public final class InvokeFlags {
      * @return the flags that a cell of this feature level knows; it refuses all others.
      */
     public static int known(final int featureLevel) {
-        return featureLevel < 2 ? FIRST_FLAGS : FIRST_FLAGS | MAY_BOOK;
+        return featureLevel < 2 ? FIRST_FLAGS : FIRST_FLAGS | MAY_BOOK | OUTLIVES_CLIENT;
     }
 }

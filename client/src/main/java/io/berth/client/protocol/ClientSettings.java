@@ -25,6 +25,8 @@ import java.util.function.Consumer;
  * @param retryBaseNs first wait before a retry that the balancer gave no time for; doubles, with
  *     jitter.
  * @param bookings whether calls may run under bookings, without an entry of the log for each.
+ * @param runsOutlive whether runs that have begun go on when this client has died, as others may
+ *     come for their results. Streams do not.
  */
 public record ClientSettings(
         int slotsWanted,
@@ -40,7 +42,8 @@ public record ClientSettings(
         int retryPercent,
         int retryBurst,
         long retryBaseNs,
-        boolean bookings) {
+        boolean bookings,
+        boolean runsOutlive) {
     private static final long MS = 1_000_000L;
 
     /** Most request slots of one client. */
@@ -91,7 +94,8 @@ public record ClientSettings(
                 retryPercent,
                 retryBurst,
                 retryBaseNs,
-                true);
+                true,
+                false);
     }
 
     /**
@@ -160,5 +164,6 @@ public record ClientSettings(
         public int retryBurst = 100;
         public long retryBaseNs = 20 * MS;
         public boolean bookings = true;
+        public boolean runsOutlive;
     }
 }

@@ -359,8 +359,15 @@ final class RequestSender {
                 .deadlineNs(slot.deadlineNs)
                 .requestSlot(slot.index);
         slot.call.request.writeTo(invoke);
+        if (!slot.invokeLeft) { // a repeat has the same flags, whatever the level is by then
+            slot.outlivesClient =
+                    core.settings.runsOutlive()
+                            && core.session.knowsBookings()
+                            && !slot.call.request.wantsStream();
+        }
         invoke.flags()
                 .previousEnded(slot.previousEnded && slot.sequence > 1)
+                .outlivesClient(slot.outlivesClient)
                 .mayBook(slot.isAsking);
         // Also where it does not leave: a leader that has stepped down takes nothing.
         core.session.asked(nowNs);

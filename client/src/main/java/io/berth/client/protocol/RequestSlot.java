@@ -109,6 +109,8 @@ final class RequestSlot {
     /** The request has no placement yet, and may bring a booking. */
     boolean isAsking;
 
+    boolean outlivesClient;
+
     /** The balancer has said that it waits for a limit, or for room on the workers. */
     boolean isAtLimit;
 

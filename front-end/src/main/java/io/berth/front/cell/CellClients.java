@@ -36,14 +36,14 @@ public final class CellClients implements AutoCloseable {
                 BerthClient.connect(
                         new InvokeClientContext()
                                 .ingressEndpoints(ingress)
-                                .settings(
-                                        ClientSettings.defaults()
-                                                .with(
-                                                        draft ->
-                                                                draft.slotsWanted =
-                                                                        ClientSettings.MAX_SLOTS))
+                                .settings(ClientSettings.defaults().with(CellClients::configure))
                                 .maxWorkerConnections(MOST_WORKERS)
                                 .errorHandler(error -> log.accept("client of the cell: " + error)));
+    }
+
+    private static void configure(final ClientSettings.Draft settings) {
+        settings.slotsWanted = ClientSettings.MAX_SLOTS;
+        settings.runsOutlive = true; // their SDKs ask another front end for them
     }
 
     /** Where the nodes are: {@code 0=host:port,1=host:port,…}. */
