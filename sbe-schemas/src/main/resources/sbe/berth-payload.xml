@@ -116,8 +116,8 @@
     <field name="reason" id="6" type="RefuseReason" description="why"/>
   </sbe:message>
   <sbe:message name="OpenRun" id="260" sinceVersion="2" description="A Run with attributes, or whose payload follows in chunks">
-    <field name="identityHigh" id="1" type="uint64" description="names a request that its maker may repeat; 0 with identityLow 0: none"/>
-    <field name="identityLow" id="2" type="uint64" description="its other half"/>
+    <field name="identity" id="1" type="uint64" description="names a request that its maker may repeat"/>
+    <field name="roster" id="2" type="uint64" description="the newest roster that the caller knew when the attempt reached it"/>
     <field name="payloadId" id="3" type="uint64" description="of one client id, the same for the same bytes under any placement"/>
     <field name="transferLength" id="4" type="uint32" description="bytes of the payload that follows; 0: it is the body of the Run"/>
     <field name="attempt" id="5" type="int32" description="at the request with this identity, from 1"/>

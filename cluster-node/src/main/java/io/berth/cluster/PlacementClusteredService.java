@@ -149,6 +149,7 @@ public final class PlacementClusteredService implements ClusteredService {
                     snapshotImage,
                     new RecordsBefore(access::load, storagePolicy.before(heart.loader())),
                     cluster.idleStrategy());
+            journal.snapshotLoaded();
             levelInForce();
         }
         for (final ClientSession session : cluster.clientSessions()) {

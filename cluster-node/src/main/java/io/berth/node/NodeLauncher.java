@@ -4,6 +4,7 @@ import io.berth.cluster.Failures;
 import io.berth.config.ProcessLog;
 import io.berth.logs.LogQuery;
 import io.berth.metrics.MetricsServer;
+import io.berth.repeat.Look;
 import io.berth.transport.DriverSetup;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
@@ -176,6 +177,7 @@ public final class NodeLauncher {
             control.serveCode(node.codeKeeper());
             control.route(LogQuery.PATH, new CellLogsRoute(context.window()));
             control.route(TenantRoute.PATH, new TenantRoute(configuration, context.window()));
+            control.route(Look.PATH, new AttemptRoute(context.window()));
             control.admitBy(context.access());
             monitor.watch(context.window());
             control.watch(context.window());

@@ -52,6 +52,7 @@ public final class CallJournal {
     private final NoteRing refusals = new NoteRing(NOTES);
     private CallNote spare = new CallNote();
     private boolean leads;
+    private long workerLostNs = -1;
 
     CallJournal(final PlacementCore core) {
         this.core = core;
@@ -66,6 +67,16 @@ public final class CallJournal {
     /** Every node takes notes; only one that leads counts. */
     public void leads(final boolean isLeader) {
         leads = isLeader;
+    }
+
+    /** The state is that of a snapshot: a worker may have been lost just before it. */
+    public void snapshotLoaded() {
+        workerLostNs = state.nowNs();
+    }
+
+    /** For so long at least, no worker has died or left. */
+    public long sinceWorkerLostNs() {
+        return workerLostNs < 0 ? Long.MAX_VALUE : state.nowNs() - workerLostNs;
     }
 
     /** Cluster time. */
@@ -273,6 +284,11 @@ public final class CallJournal {
     }
 
     private final class Recorder implements PlacementObserver {
+        @Override
+        public void workerLost() {
+            workerLostNs = state.nowNs();
+        }
+
         @Override
         public void starts(final int sandbox, final StartCause cause) {
             noteOfSandbox(sandbox).take(state, sandbox, cause);

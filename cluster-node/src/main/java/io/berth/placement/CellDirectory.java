@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import io.berth.placement.state.CellTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.WorkerState;
@@ -41,5 +42,15 @@ public final class CellDirectory {
     /** A page of the stored files that the state names; the first is at 0. */
     public CodeRoots codeRoots(final int from) {
         return CodeRoots.page(state, from, CodeRoots.ROWS);
+    }
+
+    /** Raised by a restore. */
+    public int cellEpoch() {
+        return state.cellEpoch();
+    }
+
+    /** Of the worker that has registered last. */
+    public long registrationEpoch() {
+        return state.cell.get(CellTable.REGISTRATION_EPOCH);
     }
 }

@@ -22,6 +22,9 @@ interface PlacementObserver {
 
     default void evicted(final int sandbox) {}
 
+    /** A worker has died or left. */
+    default void workerLost() {}
+
     default void arrived(final int invocation) {}
 
     default void waits(final int invocation) {}

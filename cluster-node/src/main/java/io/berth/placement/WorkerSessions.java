@@ -490,6 +490,7 @@ final class WorkerSessions {
      */
     private void bury(final int worker, final boolean isReleasedAtOnce) {
         if (workers.get(worker, WorkerTable.STATE) != DEAD) {
+            core.observer.workerLost();
             state.workerLabels.remove(workers.get(worker, WorkerTable.LABELS));
         }
         if (workers.get(worker, WorkerTable.STATE) == ACTIVE) {

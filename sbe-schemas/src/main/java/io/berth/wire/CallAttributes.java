@@ -27,11 +27,13 @@ public record CallAttributes(
             new CallAttributes("", "", "", "", false, Attempt.NONE);
 
     /**
-     * 128 bits that name a request, and which attempt at it this is.
+     * An attempt at a request that is to run once.
      *
+     * @param request by {@code Look.requestOf}.
+     * @param roster the newest that the caller knew when the attempt reached it.
      * @param number from 1.
      */
-    public record Attempt(long high, long low, int number) {
+    public record Attempt(long request, long roster, int number) {
         /** The request has no identity. */
         public static final Attempt NONE = new Attempt(0, 0, 0);
     }

@@ -42,4 +42,11 @@ public record Qualifier(
         return NameText.isPossible(name)
                 || name != null && NameText.isPossible(SUFFIX.matcher(name).replaceFirst(""));
     }
+
+    /** The published version that a function of this name is, as a worker hears it; 0: none. */
+    public static int versionIn(final String name) {
+        final int colon = name.lastIndexOf(':');
+        final String number = name.substring(colon + 1);
+        return colon > 0 && number.matches("[1-9]\\d{0,8}") ? Integer.parseInt(number) : 0;
+    }
 }

@@ -4,6 +4,7 @@ import io.berth.code.CodeClient;
 import io.berth.config.ProcessLog;
 import io.berth.logs.LogQuery;
 import io.berth.metrics.MetricsServer;
+import io.berth.repeat.Look;
 import io.berth.transport.SocketWaiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.KeyWatch;
@@ -18,6 +19,7 @@ import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.logs.LogsRoute;
 import io.berth.worker.process.ProcessSandboxes;
 import io.berth.worker.protocol.HaltReason;
+import io.berth.worker.repeat.AttemptLedger;
 import io.berth.worker.sandbox.HandlerOutput;
 import io.berth.worker.sandbox.SandboxHost;
 import java.io.IOException;
@@ -149,6 +151,9 @@ public final class BerthWorker {
             final ProcessLog log) {
         final Map<String, WorkerRoute> routes = new HashMap<>();
         routes.put(LogQuery.PATH, new LogsRoute(logs, context.settings().name()));
+        final AttemptLedger attempts = new AttemptLedger(System::nanoTime);
+        agent.protocol().admitBy(attempts);
+        routes.put(Look.PATH, attempts::answer);
         return new WorkerControl(
                 new InetSocketAddress(
                         context.endpoint().host(),

@@ -25,6 +25,11 @@ public final class WorkerRecorder implements WorkerObserver {
     }
 
     @Override
+    public void onAttempt(final long token, final long request, final int attempt) {
+        history.attempted(token, request, attempt);
+    }
+
+    @Override
     public void onIncarnation(final long incarnation) {
         history.incarnation(worker, incarnation);
     }

@@ -67,8 +67,8 @@ public final class RunPublisher {
         encodeRun(placement, payload, offset, request.payloadLength() - inChunks);
         final CallAttributes attributes = request.attributes();
         open.wrapAndApplyHeader(openBuffer, 0, header)
-                .identityHigh(attributes.identity().high())
-                .identityLow(attributes.identity().low())
+                .identity(attributes.identity().request())
+                .roster(attributes.identity().roster())
                 .payloadId(payloadId)
                 .transferLength(inChunks)
                 .attempt(attributes.identity().number())

@@ -9,18 +9,20 @@ import io.berth.worker.history.RecordKind;
 import io.berth.worker.history.SourceKind;
 import java.nio.file.Path;
 import java.util.List;
+import org.agrona.collections.LongHashSet;
 
 /**
  * Decides the promises from what clients and workers recorded, and from nothing else. Takes the
  * records of all processes in the order of their times; keeps what is open, a bit for each token
- * and call, and what may still begin though its call has ended. Not thread safe; no record makes it
- * throw.
+ * and call, the number of each request of an SDK, and what may still begin though its call has
+ * ended. Not thread safe; no record makes it throw.
  */
 public final class HistoryChecker {
     private final Violations violations;
     private final ProcessBook processes;
     private final CallBook calls;
     private final RunBook runs;
+    private final LongHashSet requests = new LongHashSet();
     private long records;
     private long dropped;
     private long lastNs = Long.MIN_VALUE;
@@ -111,6 +113,7 @@ public final class HistoryChecker {
             case BEGAN_BOOKED -> runs.beganBooked(record);
             case STUCK, GIVEN_UP -> runs.answeredEarly(record);
             case ENDED -> runs.ended(record);
+            case ATTEMPTED -> attempted(record);
             case FUNCTION -> runs.limits().function(record.a, record.b);
             case LIMIT -> limit(record);
             case STRIKE -> processes.struck(record.a, record.small, record.timeNs);
@@ -159,6 +162,18 @@ public final class HistoryChecker {
         processes.fault();
         processes.part(source).superseded = true;
         runs.superseded(source);
+    }
+
+    private void attempted(final HistoryRecord record) {
+        if (!requests.add(record.b)) {
+            violations.add(
+                    Promise.AT_MOST_ONCE,
+                    record.timeNs,
+                    "request %x of an SDK ran again, as attempt %d under token %d",
+                    record.b,
+                    record.small,
+                    record.a);
+        }
     }
 
     private void incarnation(final HistoryRecord record) {

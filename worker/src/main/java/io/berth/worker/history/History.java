@@ -261,6 +261,11 @@ public abstract class History implements AutoCloseable {
         append(RecordKind.ENDED, outcome.code(), token, resultHash, run, 0, 0, 0);
     }
 
+    /** An attempt at a request of an SDK reaches its function. */
+    public final void attempted(final long token, final long request, final int attempt) {
+        append(RecordKind.ATTEMPTED, attempt, token, request, 0, 0, 0, 0);
+    }
+
     // ---- of drills
 
     /** A function is a tenant's: its runs count for the tenant's limit. */

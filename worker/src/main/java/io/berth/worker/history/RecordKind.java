@@ -25,7 +25,9 @@ public enum RecordKind {
     /** A run that begins under a booking; the others tell its number beside the token. */
     BEGAN_BOOKED(19),
     /** The caller of a run in a shared sandbox is answered before its end. */
-    GIVEN_UP(20);
+    GIVEN_UP(20),
+    /** An attempt at a request of an SDK reaches its function. */
+    ATTEMPTED(21);
 
     private static final RecordKind[] BY_CODE = new RecordKind[values().length + 1];
 

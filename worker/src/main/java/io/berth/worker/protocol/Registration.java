@@ -2,6 +2,7 @@ package io.berth.worker.protocol;
 
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.WorkerPulseEncoder;
+import io.berth.schemas.protocol.WorkerWelcomeDecoder;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -22,6 +23,7 @@ final class Registration {
     final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final WorkerPulseEncoder pulse = new WorkerPulseEncoder();
 
+    AttemptGate gate = AttemptGate.OPEN;
     RegistrationState state = RegistrationState.DISCONNECTED;
     long workerId;
     long registrationEpoch;
@@ -57,6 +59,13 @@ final class Registration {
 
     boolean hearsLeader(final long nowNs) {
         return state == RegistrationState.REGISTERED && lease.isAnsweredWithin(nowNs, HEARD_NS);
+    }
+
+    void welcomed(final WorkerWelcomeDecoder message) {
+        workerId = message.workerId();
+        registrationEpoch = message.registrationEpoch();
+        cellEpoch = message.cellEpoch();
+        gate.onWelcome(workerId, cellEpoch, registrationEpoch);
     }
 
     void tokenSeen(final long token) {

@@ -1,28 +1,29 @@
 package io.berth.worker.protocol;
 
+import io.berth.repeat.HeldBack;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import java.util.Arrays;
 
 /** Takes what runs write, within the limit of their caller: to stream it, or to put it together. */
 final class ResultIntake {
-    private final WorkerObserver observer;
+    private final Registration registration;
 
     private final SandboxSupervisor supervisor;
     private final Deliveries deliveries;
 
     ResultIntake(
-            final WorkerObserver observer,
+            final Registration registration,
             final SandboxSupervisor supervisor,
             final Deliveries deliveries) {
-        this.observer = observer;
+        this.registration = registration;
 
         this.supervisor = supervisor;
         this.deliveries = deliveries;
     }
 
     void onAttributes(final RunSlot slot, final long token, final ResultAttributes attributes) {
-        if (runs(slot, token)) {
+        if (runs(slot, token) && !HeldBack.isClaimedBy(attributes)) {
             slot.output.attributes = attributes;
         }
     }
@@ -45,7 +46,8 @@ final class ResultIntake {
         }
         output.parts.append(part);
         if (output.wantsStream) {
-            observer.onStreamed(token, part);
+            registration.observer.onStreamed(token, part);
+            registration.gate.onStreamed(token, part);
         } else {
             deliveries.collectors.onPart(output.parts, part.length);
         }
@@ -71,7 +73,8 @@ final class ResultIntake {
         } else if (output.wantsStream && !returned) {
             return Arrays.copyOf(rest, Math.min(rest.length, PayloadLimits.INLINE));
         } else if (output.wantsStream) {
-            observer.onStreamed(token, KeptResult.EMPTY); // also if this is its only part
+            registration.observer.onStreamed(
+                    token, KeptResult.EMPTY); // also if this is its only part
         }
         return rest;
     }

@@ -76,6 +76,8 @@ final class ResultStore {
         result.body = body;
         result.attributes = attributesOf(slot);
         result.transferLength = 0;
+        registration.gate.onAnswered(
+                result.token, result.invocationId, result.durationNs, end, result.attributes, body);
         deliveries.conclude(nowNs, slot, result);
         result.expiresNs = nowNs + registration.settings.resultKeptNs();
         append(result);

@@ -88,7 +88,7 @@ public final class RunInput {
         }
         final boolean wantsLogTail = open.wantsLogTail() == BooleanType.TRUE;
         final CallAttributes.Attempt identity =
-                new CallAttributes.Attempt(open.identityHigh(), open.identityLow(), open.attempt());
+                new CallAttributes.Attempt(open.identity(), open.roster(), open.attempt());
         open.sbeRewind().skipRun();
         try {
             return new CallAttributes(

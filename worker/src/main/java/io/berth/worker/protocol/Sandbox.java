@@ -2,6 +2,7 @@ package io.berth.worker.protocol;
 
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.StartSandboxDecoder;
+import io.berth.wire.Qualifier;
 
 /** A sandbox as the worker sees it. Its own deadline is the one for a stop. */
 final class Sandbox extends Timed {
@@ -10,6 +11,7 @@ final class Sandbox extends Timed {
     final long id;
     final long functionId;
     final int functionVersion;
+    final int publishedVersion;
     final long commandedNs;
     final RunSlot[] slots;
     boolean ready;
@@ -34,6 +36,8 @@ final class Sandbox extends Timed {
         id = command.sandboxId();
         functionId = command.functionId();
         functionVersion = (int) command.functionVersion();
+        publishedVersion = Qualifier.versionIn(command.name());
+        command.sbeRewind();
         commandedNs = nowNs;
         slots = new RunSlot[command.sandboxSlots()];
         for (int i = 0; i < slots.length; i++) {

@@ -1,5 +1,7 @@
 package io.berth.worker.protocol;
 
+import io.berth.repeat.HeldBack;
+import io.berth.schemas.payload.OpenRunDecoder;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.RefuseReason;
@@ -155,7 +157,26 @@ final class SandboxSupervisor {
             bookings.began(nowNs, slot, run);
         }
         registration.observer.onBegun(run, slot.sandbox.functionId);
-        runtime.run(run, input);
+        if (input.open == null || input.open.attempt() < 1 || admits(nowNs, slot, input.open)) {
+            runtime.run(run, input);
+        }
+    }
+
+    private boolean admits(final long nowNs, final RunSlot slot, final OpenRunDecoder open) {
+        final byte[] refusal =
+                registration.gate.admit(
+                        slot.runningToken,
+                        open.identity(),
+                        open.attempt(),
+                        open.roster(),
+                        slot.sandbox.publishedVersion);
+        if (refusal == null) {
+            registration.observer.onAttempt(slot.runningToken, open.identity(), open.attempt());
+        } else {
+            slot.output.attributes = HeldBack.ATTRIBUTES;
+            end(nowNs, slot, false, refusal);
+        }
+        return refusal == null;
     }
 
     void runEnded(

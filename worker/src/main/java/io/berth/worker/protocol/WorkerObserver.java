@@ -41,6 +41,9 @@ public interface WorkerObserver {
      */
     default void onBegun(final RunDecoder run, final long functionId) {}
 
+    /** The run that has just begun is an attempt at a request, and reaches its function. */
+    default void onAttempt(final long token, final long request, final int attempt) {}
+
     /** A run writes the next bytes for a caller that reads a stream. Its end has the last ones. */
     default void onStreamed(final long token, final byte[] part) {}
 

@@ -114,7 +114,7 @@ public final class WorkerProtocol implements SandboxListener {
                         bookings,
                         random);
         callers = new CallerMessages(admission, results);
-        intake = new ResultIntake(observer, supervisor, results.deliveries);
+        intake = new ResultIntake(registration, supervisor, results.deliveries);
         reports = new ReportSender(registration, events, table);
         resync = new Resync(registration, events, bookings);
         filter = new CommandFilter(registration, resync);
@@ -238,9 +238,7 @@ public final class WorkerProtocol implements SandboxListener {
             return;
         }
         registration.state = RegistrationState.REGISTERED;
-        registration.workerId = message.workerId();
-        registration.registrationEpoch = message.registrationEpoch();
-        registration.cellEpoch = message.cellEpoch();
+        registration.welcomed(message);
         registration.lease.granted(registrar.firstSentNs(), message.leaseNs());
         registration.counts.registrations++;
         reports.registered(nowNs, message.resumed() == BooleanType.TRUE);
@@ -375,6 +373,11 @@ public final class WorkerProtocol implements SandboxListener {
     }
 
     // ---- from the process
+
+    /** To be called before the first message. */
+    public void admitBy(final AttemptGate gate) {
+        registration.gate = gate;
+    }
 
     /** Begins a graceful stop; ends with {@link WorkerOutput#halt}. Idempotent. */
     public void drain(final long nowNs) {

@@ -1,0 +1,78 @@
+package io.berth.repeat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.schemas.payload.RunEnd;
+import io.berth.wire.PayloadLimits;
+import io.berth.wire.ResultAttributes;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+
+/**
+ * How a run has ended, as a worker keeps it for repeats.
+ *
+ * @param version published version that ran, 0: the latest.
+ * @param streamed what it wrote before its end, for a caller that read a stream.
+ * @param body its result, the rest of its stream, or the text of its error.
+ */
+public record PastRun(
+        RunEnd end,
+        int version,
+        long invocationId,
+        long durationNs,
+        ResultAttributes attributes,
+        byte[] streamed,
+        byte[] body) {
+    /** Its bytes are these, then {@link #streamed}, then {@link #body}: a result is copied once. */
+    public byte[] head() {
+        final byte[][] texts = {
+            attributes.contentType().getBytes(UTF_8),
+            attributes.errorType().getBytes(UTF_8),
+            attributes.logTail()
+        };
+        final int fixed = 1 + 2 * Long.BYTES + 6 * Integer.BYTES;
+        final ByteBuffer head =
+                ByteBuffer.allocate(fixed + texts[0].length + texts[1].length + texts[2].length);
+        head.put((byte) end.value()).putInt(version).putLong(invocationId).putLong(durationNs);
+        for (final byte[] text : texts) {
+            head.putInt(text.length).put(text);
+        }
+        return head.putInt(streamed.length).putInt(body.length).array();
+    }
+
+    /**
+     * @throws IOException where the bytes are no run, or only a part of one.
+     */
+    public static PastRun read(final InputStream bytes) throws IOException {
+        final DataInputStream in = new DataInputStream(bytes);
+        final RunEnd end = RunEnd.get((short) in.readUnsignedByte());
+        final int version = in.readInt();
+        final long invocationId = in.readLong();
+        final long durationNs = in.readLong();
+        final ResultAttributes attributes =
+                new ResultAttributes(
+                        new String(take(in, in.readInt()), UTF_8),
+                        new String(take(in, in.readInt()), UTF_8),
+                        take(in, in.readInt()));
+        final int streamed = in.readInt();
+        final int body = in.readInt();
+        return new PastRun(
+                end,
+                version,
+                invocationId,
+                durationNs,
+                attributes,
+                take(in, streamed),
+                take(in, body));
+    }
+
+    private static byte[] take(final InputStream in, final int length) throws IOException {
+        final byte[] bytes = in.readNBytes(Math.max(0, Math.min(length, PayloadLimits.WHOLE)));
+        if (bytes.length != length) {
+            throw new IOException("a past run has " + bytes.length + " of " + length + " bytes");
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,212 @@
+package io.berth.worker.repeat;
+
+import io.berth.repeat.Look;
+import io.berth.repeat.PastRun;
+import io.berth.repeat.Sighting;
+import io.berth.repeat.Sighting.Kind;
+import io.berth.schemas.payload.RunEnd;
+import io.berth.wire.PayloadLimits;
+import io.berth.wire.ResultAttributes;
+import io.berth.worker.protocol.AttemptGate;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Which requests have run here, and which attempts are barred. Admitting and looking take one lock:
+ * either a look finds the run, or the run meets the look's mark.
+ */
+public final class AttemptLedger implements AttemptGate {
+    /** So many fit into a table of 1 MiB. */
+    private static final int GENERATION = 48_000;
+
+    private static final int RUN_GENERATIONS = 16;
+    private static final int MARK_GENERATIONS = 4;
+    private static final int RING_BYTES = 16 << 20;
+
+    /** Larger results have a ring of their own, so that a few do not push out thousands. */
+    private static final int SMALL_BYTES = 16 << 10;
+
+    private static final byte[] EMPTY = new byte[0];
+
+    private final NanoClock clock;
+    private final RecentRequests ended;
+    private final RecentRequests marks;
+    private final ResultRing[] rings;
+    private final Long2ObjectHashMap<OpenRun> byRequest = new Long2ObjectHashMap<>();
+
+    /** Only the worker's thread touches it, so runs without an identity take no lock. */
+    private final Long2ObjectHashMap<OpenRun> byToken = new Long2ObjectHashMap<>();
+
+    private long streamRoom;
+    private long workerId;
+    private long joinedRoster;
+    private long joinedNs;
+    private long newestRoster;
+
+    private static final class OpenRun {
+        private final long request;
+        private final int version;
+        private boolean isAwaited;
+
+        /** Null: it was too much. */
+        private ByteArrayOutputStream streamed = new ByteArrayOutputStream(0);
+
+        OpenRun(final long request, final int version) {
+            this.request = request;
+            this.version = version;
+        }
+    }
+
+    /** Takes memory only as requests come. */
+    public AttemptLedger(final NanoClock clock) {
+        this(clock, GENERATION, RING_BYTES);
+    }
+
+    /** With other bounds: requests in a generation, bytes of a ring. */
+    public AttemptLedger(final NanoClock clock, final int generation, final int ringBytes) {
+        this.clock = clock;
+        ended = new RecentRequests(RUN_GENERATIONS, generation);
+        marks = new RecentRequests(MARK_GENERATIONS, generation);
+        rings = new ResultRing[] {new ResultRing(ringBytes), new ResultRing(ringBytes)};
+        streamRoom = Math.min(ringBytes, PayloadLimits.WHOLE);
+    }
+
+    @Override
+    public synchronized void onWelcome(
+            final long id, final long cellEpoch, final long registrationEpoch) {
+        final long roster = Look.rosterOf(cellEpoch, registrationEpoch);
+        if (id != workerId || roster < joinedRoster) {
+            workerId = id;
+            joinedNs = clock.nanoTime();
+            joinedRoster = roster;
+            newestRoster = roster;
+        }
+    }
+
+    @Override
+    public synchronized byte[] admit(
+            final long token,
+            final long request,
+            final int attempt,
+            final long roster,
+            final int version) {
+        final boolean isBarred = marks.get(request) > attempt;
+        if (isBarred || roster < joinedRoster) {
+            return new Sighting(
+                            isBarred ? Kind.BARRED : Kind.SILENT,
+                            workerId,
+                            joinedRoster,
+                            memberMs())
+                    .toBytes(EMPTY);
+        }
+        final OpenRun run = new OpenRun(request, version);
+        byToken.put(token, run);
+        byRequest.put(request, run);
+        return null;
+    }
+
+    @Override
+    public void onStreamed(final long token, final byte[] part) {
+        final OpenRun run = byToken.get(token);
+        if (run == null || run.streamed == null) {
+            return;
+        }
+        if (part.length > streamRoom) {
+            streamRoom += run.streamed.size();
+            run.streamed = null;
+        } else {
+            streamRoom -= part.length;
+            run.streamed.writeBytes(part);
+        }
+    }
+
+    @Override
+    public void onAnswered(
+            final long token,
+            final long invocationId,
+            final long durationNs,
+            final RunEnd end,
+            final ResultAttributes attributes,
+            final byte[] body) {
+        final OpenRun run = byToken.remove(token);
+        if (run != null) {
+            keep(
+                    run,
+                    run.streamed == null
+                            ? null
+                            : new PastRun(
+                                    end,
+                                    run.version,
+                                    invocationId,
+                                    durationNs,
+                                    attributes,
+                                    run.streamed.toByteArray(),
+                                    body));
+        }
+    }
+
+    private synchronized void keep(final OpenRun run, final PastRun past) {
+        long place = ResultRing.NOWHERE;
+        if (past != null) {
+            streamRoom += past.streamed().length;
+            final int ring =
+                    run.isAwaited || past.streamed().length + past.body().length <= SMALL_BYTES
+                            ? 0
+                            : 1;
+            place = rings[ring].add(past) << 1 | ring;
+        }
+        byRequest.remove(run.request);
+        ended.put(clock.nanoTime(), run.request, place);
+    }
+
+    /** The route of the control service. */
+    public CompletableFuture<byte[]> answer(final byte[] question) {
+        try {
+            return CompletableFuture.completedFuture(
+                    look(Look.read(new ByteArrayInputStream(question))));
+        } catch (final IOException malformed) {
+            return CompletableFuture.failedFuture(malformed);
+        }
+    }
+
+    private synchronized byte[] look(final Look look) {
+        if (look.workerId() != workerId) {
+            return Sighting.NONE.toBytes(EMPTY); // who was at this address before is meant
+        }
+        newestRoster = Math.max(newestRoster, look.roster());
+        final OpenRun run = byRequest.get(look.request());
+        if (run != null) {
+            run.isAwaited = true;
+            return sighting(Kind.RUNNING, EMPTY);
+        }
+        final long place = ended.get(look.request());
+        if (place != RecentRequests.MISSING) {
+            final byte[] past = rings[(int) (place & 1)].get(place >> 1);
+            return past == null ? sighting(Kind.RESULT_GONE, EMPTY) : sighting(Kind.ENDED, past);
+        }
+        if (marks.get(look.request()) > look.attempt()) {
+            return sighting(Kind.BARRED, EMPTY);
+        }
+        final long nowNs = clock.nanoTime();
+        final long backNs = TimeUnit.MILLISECONDS.toNanos(look.reachMs());
+        marks.put(nowNs, look.request(), look.attempt());
+        return sighting(
+                ended.reaches(nowNs, backNs) && marks.reaches(nowNs, backNs)
+                        ? Kind.ABSENT
+                        : Kind.UNTRACEABLE,
+                EMPTY);
+    }
+
+    private byte[] sighting(final Kind kind, final byte[] rest) {
+        return new Sighting(kind, workerId, newestRoster, memberMs()).toBytes(rest);
+    }
+
+    private long memberMs() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - joinedNs);
+    }
+}
