@@ -12,6 +12,24 @@ public abstract class InvocationFuture extends CompletableFuture<InvocationResul
 
     InvocationFuture() {}
 
+    static InvocationFuture of(final InvocationResult end) {
+        final InvocationFuture ended =
+                new InvocationFuture() {
+                    @Override
+                    public void requestCancel() {
+                        // it is over
+                    }
+
+                    @Override
+                    public boolean cancel(final boolean mayInterruptIfRunning) {
+                        return false;
+                    }
+                };
+        ended.invocationId(end.invocationId());
+        ended.complete(end);
+        return ended;
+    }
+
     /**
      * @return the invocation by the balancer's name, for {@link AdminClient#describeInvocation} and
      *     {@link AdminClient#cancelInvocation}; 0: not known yet. A retry has another one.

@@ -38,6 +38,15 @@ public final class ResultStream extends InputStream {
         result.whenComplete((ended, cancelled) -> signal());
     }
 
+    /** Of a call that has ended, and whose bytes were kept. */
+    public static ResultStream of(final byte[] written, final InvocationResult end) {
+        final ResultStream stream = new ResultStream(InvocationFuture.of(end), () -> {});
+        stream.begin(end.attributes().contentType(), end.version());
+        stream.bytes = written;
+        stream.end = written.length;
+        return stream;
+    }
+
     /**
      * How the call ended. It completes when the last byte has arrived here, so read first. Its
      * payload is empty, or the text of a function error, which may follow a part of the stream.

@@ -3,6 +3,7 @@ package io.berth.front;
 import io.berth.client.transport.KeyFinder;
 import io.berth.config.BackgroundThread;
 import io.berth.control.AnyNode;
+import io.berth.control.ControlChannel;
 import io.berth.front.access.KeyGate;
 import io.berth.front.access.LoopbackGate;
 import io.berth.front.cell.CellClients;
@@ -14,6 +15,8 @@ import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.Streams;
 import io.berth.front.page.PageRoutes;
+import io.berth.front.repeat.NodeLookout;
+import io.berth.front.repeat.OnceInvoker;
 import io.berth.front.url.UrlRoutes;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
@@ -46,7 +49,13 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private Routes routes() {
         final Routes routes = new Routes();
-        final Invoker invoker = Invoker.of(cell.calls());
+        final Invoker invoker =
+                new OnceInvoker(
+                        Invoker.of(cell.calls()),
+                        new NodeLookout(
+                                ControlChannel.to(
+                                        cell.ingress(), () -> KeyFinder.find(cell.ingress()))),
+                        System::nanoTime);
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
         new InvokeRoutes(invoker, streams, settings.calls(), cell::has).addTo(routes);
 

@@ -1,0 +1,193 @@
+package io.berth.front.repeat;
+
+import io.berth.client.InvocationResult;
+import io.berth.client.InvokeOptions;
+import io.berth.client.protocol.ClientEnd;
+import io.berth.front.http.LambdaError;
+import io.berth.front.invoke.Invocation;
+import io.berth.repeat.HeldBack;
+import io.berth.repeat.Look;
+import io.berth.repeat.Sighting;
+import io.berth.repeat.Sighting.Kind;
+import io.berth.wire.CallAttributes;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** One attempt, from its arrival to its answer. Its steps follow each other, on any thread. */
+final class Attempt<T> {
+    /** The longest read timeout (60 s) and pause (20 s) that SDKs have by default, and a margin. */
+    private static final long GAP_MS = 90_000;
+
+    /** A worker that is silent for so long has been declared dead, at the default lease. */
+    private static final long PATIENCE_MS = 20_000;
+
+    /** After this every node that still answers knows of a new worker. */
+    private static final long KNOWN_MS = 5_000;
+
+    private static final long SHORTEST_PAUSE_MS = 10;
+    private static final long LONGEST_PAUSE_MS = 1_000;
+    private static final int LONGEST_ID = 128;
+    private static final int MOST_NUMBER = 10_000;
+
+    private final CompletableFuture<T> answer = new CompletableFuture<>();
+    private final OnceInvoker front;
+    private final Invocation call;
+    private final ResultForm<T> form;
+    private final String name;
+    private final long request;
+    private final int number;
+    private final long arrivedNs;
+
+    /** Each worker of it has the mark of any later attempt that may run. */
+    private long roster;
+
+    /** No attempt before this one has run, or ever will. */
+    private boolean isClear;
+
+    private boolean wasHeldBack;
+    private long runnerId;
+    private long heardMs;
+
+    Attempt(final OnceInvoker front, final Invocation call, final ResultForm<T> form) {
+        if (call.sdkInvocationId().length() > LONGEST_ID || call.attempt() > MOST_NUMBER) {
+            throw LambdaError.invalidParameter(
+                    "amz-sdk-invocation-id may have "
+                            + LONGEST_ID
+                            + " characters, and a request "
+                            + MOST_NUMBER
+                            + " attempts");
+        }
+        this.front = front;
+        this.call = call;
+        this.form = form;
+        name = call.function().inCell() + '\n' + call.sdkInvocationId();
+        request = Look.requestOf(call.function().tenant(), name);
+        number = Math.max(1, call.attempt());
+        roster = front.roster.get();
+        arrivedNs = front.clock.nanoTime();
+    }
+
+    CompletableFuture<T> start() {
+        isClear = number == 1 || front.refusals.take(request, number);
+        if (isClear && roster >= 0) {
+            send();
+        } else {
+            look(0);
+        }
+        return answer;
+    }
+
+    private void send() {
+        final InvokeOptions options = call.options();
+        final CallAttributes.Attempt identity = new CallAttributes.Attempt(request, roster, number);
+        then(
+                form.send(
+                        call.withOptions(
+                                options.withAttributes(
+                                        options.attributes().withIdentity(identity)))),
+                this::onSent);
+    }
+
+    private void onSent(final T sent) {
+        final InvocationResult end = form.endOf(sent);
+        final Sighting heldBack = end == null ? null : HeldBack.in(end.attributes(), end.payload());
+        if (heldBack == null) {
+            if (end != null && end.end() == ClientEnd.NOT_RUN) {
+                front.refusals.add(request, number);
+            }
+            answer.complete(sent);
+        } else if (heldBack.kind() == Kind.BARRED) {
+            throw barred();
+        } else if (heldBack.roster() > roster && heldBack.memberMs() > ageMs() + KNOWN_MS) {
+            sendWith(heldBack.roster());
+        } else if (wasHeldBack && ageMs() - heardMs > PATIENCE_MS) {
+            throw refused();
+        } else {
+            final long pauseMs = wasHeldBack ? pauseMs() : 0;
+            heardMs = wasHeldBack ? heardMs : ageMs();
+            wasHeldBack = true;
+            look(pauseMs);
+        }
+    }
+
+    private void sendWith(final long newer) {
+        isClear = true;
+        roster = Math.max(roster, newer);
+        front.roster.accumulateAndGet(newer, Math::max);
+        send();
+    }
+
+    private void look(final long afterMs) {
+        final long reachMs = ageMs() + afterMs + (isClear ? PATIENCE_MS : (number - 1) * GAP_MS);
+        then(
+                front.lookout.look(
+                        new Lookout.Question(
+                                call.function().tenant(), name, number, reachMs, runnerId),
+                        afterMs),
+                this::onFound);
+    }
+
+    private void onFound(final Lookout.Answer found) {
+        final Sighting sighting = found.sighting();
+        switch (sighting.kind()) {
+            case ENDED -> answer.complete(form.replay(found.run(), sighting.workerId()));
+            case RESULT_GONE ->
+                    throw LambdaError.resultLost(
+                            "An earlier attempt at this request has run, and its result is no longer kept.");
+            case BARRED -> throw barred();
+            case ABSENT -> sendWith(sighting.roster());
+            case RUNNING -> {
+                isClear = false;
+                runnerId = sighting.workerId();
+                heardMs = ageMs();
+                look(pauseMs());
+            }
+            case SILENT, UNTRACEABLE -> onDoubt(sighting);
+        }
+    }
+
+    private void onDoubt(final Sighting sighting) {
+        if (isClear && sighting.memberMs() > ageMs()) {
+            sendWith(sighting.roster()); // a later attempt would have left its mark at that worker
+        } else if (isClear && roster < 0) {
+            sendWith(0); // the worker will say since when it is there
+        } else if (sighting.kind() == Kind.SILENT && ageMs() - heardMs < PATIENCE_MS) {
+            look(pauseMs());
+        } else if (isClear) {
+            throw refused();
+        } else {
+            throw LambdaError.outcomeUnknown(
+                    "An earlier attempt at this request may have run, and "
+                            + (sighting.kind() == Kind.SILENT
+                                    ? "a worker or the cell does not answer."
+                                    : "the worker that would know is gone or has forgotten."));
+        }
+    }
+
+    private LambdaError refused() {
+        front.refusals.add(request, number);
+        return LambdaError.service("The workers changed while the call waited. It has not run.");
+    }
+
+    private static LambdaError barred() {
+        return LambdaError.outcomeUnknown("A later attempt at this request has taken its place.");
+    }
+
+    private <V> void then(final CompletableFuture<V> step, final Consumer<V> next) {
+        step.thenAccept(next)
+                .exceptionally(
+                        failure -> {
+                            answer.completeExceptionally(failure);
+                            return null;
+                        });
+    }
+
+    private long pauseMs() {
+        return Math.min(LONGEST_PAUSE_MS, SHORTEST_PAUSE_MS + ageMs() / 4);
+    }
+
+    private long ageMs() {
+        return TimeUnit.NANOSECONDS.toMillis(front.clock.nanoTime() - arrivedNs);
+    }
+}

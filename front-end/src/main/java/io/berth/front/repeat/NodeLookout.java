@@ -1,0 +1,66 @@
+package io.berth.front.repeat;
+
+import io.berth.control.ControlChannel;
+import io.berth.repeat.Look;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Looks by way of a node, and stays with the one that has answered last. */
+public final class NodeLookout implements Lookout {
+    private static final int THREADS = 16;
+    private static final int LIMIT_MS = 6_000;
+    private static final long IDLE_S = 30;
+
+    private final List<ControlChannel> nodes;
+    private final ScheduledThreadPoolExecutor threads =
+            new ScheduledThreadPoolExecutor(
+                    THREADS, new DefaultThreadFactory("berth-front-look", true));
+    private volatile int preferred;
+
+    /** Has threads only while it is used. */
+    public NodeLookout(final List<ControlChannel> nodes) {
+        this.nodes = nodes;
+        threads.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    @Override
+    public CompletableFuture<Answer> look(final Question question, final long afterMs) {
+        // A look whose time is over when its turn comes is left out.
+        return CompletableFuture.supplyAsync(
+                        () -> ask(question),
+                        work -> threads.schedule(work, afterMs, TimeUnit.MILLISECONDS))
+                .completeOnTimeout(Answer.NONE, afterMs + 2 * LIMIT_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> Answer.NONE);
+    }
+
+    private Answer ask(final Question question) {
+        final String request =
+                ControlChannel.request(
+                        Look.PATH,
+                        "tenant",
+                        question.tenant(),
+                        "request",
+                        question.request(),
+                        "attempt",
+                        question.attempt(),
+                        "reach",
+                        question.reachMs(),
+                        "worker",
+                        question.workerId());
+        final int first = preferred;
+        for (int i = first; i < first + nodes.size(); i++) {
+            try (InputStream in = nodes.get(i % nodes.size()).open(request, null, LIMIT_MS)) {
+                return Answer.read(in);
+            } catch (final IOException silent) {
+                preferred = (i + 1) % nodes.size();
+            }
+        }
+        return Answer.NONE;
+    }
+}

@@ -1,0 +1,47 @@
+package io.berth.front.repeat;
+
+import io.berth.client.InvocationResult;
+import io.berth.client.ResultStream;
+import io.berth.front.invoke.Invocation;
+import io.berth.front.invoke.Invoker;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.NanoClock;
+
+/** Lets at most one attempt at a request run. Calls without an SDK's invocation id pass by. */
+public final class OnceInvoker implements Invoker {
+    final Lookout lookout;
+    final NanoClock clock;
+    final Refusals refusals = new Refusals();
+
+    /** The newest that this front end has heard of; -1: it has not asked yet. */
+    final AtomicLong roster = new AtomicLong(-1);
+
+    private final ResultForm<InvocationResult> whole;
+    private final ResultForm<ResultStream> streamed;
+
+    public OnceInvoker(final Invoker cell, final Lookout lookout, final NanoClock clock) {
+        this.lookout = lookout;
+        this.clock = clock;
+        whole = new ResultForm.Whole(cell);
+        streamed = new ResultForm.Streamed(cell);
+    }
+
+    @Override
+    public CompletableFuture<InvocationResult> invoke(final Invocation call) {
+        return once(call, whole);
+    }
+
+    @Override
+    public CompletableFuture<ResultStream> stream(final Invocation call) {
+        // Under a booking of this client it would outlive its only reader.
+        return once(call.withOptions(call.options().withMayBook(false)), streamed);
+    }
+
+    private <T> CompletableFuture<T> once(final Invocation call, final ResultForm<T> form) {
+        final String id = call.sdkInvocationId();
+        return id == null || id.isBlank()
+                ? form.send(call)
+                : new Attempt<>(this, call, form).start();
+    }
+}

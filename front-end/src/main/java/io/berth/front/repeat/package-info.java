@@ -1,0 +1,2 @@
+/** Runs a request once, however often and wherever its SDK sends it. */
+package io.berth.front.repeat;
