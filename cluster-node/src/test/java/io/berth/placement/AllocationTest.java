@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.berth.placement.ClientRequests.Invoke;
+import io.berth.placement.OperatorRequests.SetPerSandbox;
 import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.WorkerRequests.BookingUse;
 import io.berth.placement.WorkerRequests.WorkerEvents;
@@ -70,6 +71,13 @@ class AllocationTest {
     void shouldAllocateNothingForBookingsAndTheirUse() {
         worker.use();
         isBooking = true;
+        checkWarmPairs();
+    }
+
+    @Test
+    void shouldAllocateNothingForASlotOfASharedSandbox() {
+        worker.use();
+        cell.machine.receive(cell.nowNs, new SetPerSandbox(Cell.ADMIN, 1, "acme", "f", 8));
         checkWarmPairs();
     }
 

@@ -21,6 +21,9 @@ class RandomCommandsTest {
     private int recalls;
     private int keeps;
 
+    /** Null: no sandbox is shared. */
+    private RandomSharing sharing;
+
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 12, 13, 14, 18})
     void shouldKeepInvariantsAndDecideAlikeAfterALoad(final long seed) {
@@ -35,6 +38,17 @@ class RandomCommandsTest {
         assertTrue(recalls > 60 && keeps > 10, recalls + " recalls, " + keeps + " withdrawn");
     }
 
+    @Test
+    void shouldKeepInvariantsAndDecideAlikeWhereSandboxesAreShared() {
+        long joined = 0;
+        for (long seed = 1; seed <= Long.getLong("berth.seeds", 4); seed++) {
+            sharing = new RandomSharing();
+            run(seed, true);
+            joined += sharing.joined();
+        }
+        assertTrue(joined > 50, joined + " calls joined others");
+    }
+
     private PlacementStateMachine run(final long seed, final boolean areBooked) {
         final RecordingOutput firstOut = new RecordingOutput();
         RecordingOutput secondOut = new RecordingOutput();
@@ -46,8 +60,14 @@ class RandomCommandsTest {
         final RandomCommands commands = new RandomCommands(seed, areBooked);
         for (int i = 0; i < COMMANDS; i++) {
             final RandomCommands.Command command = commands.next(first);
-            command.on(first);
-            command.on(second);
+            if (sharing == null) {
+                command.on(first);
+                command.on(second);
+            } else {
+                command.on(sharing.before(first));
+                command.on(sharing.before(second));
+                sharing.hear(firstOut);
+            }
             final String where = "seed " + seed + ", command " + i + " " + command;
             assertNull(first.brokenInvariant(), where);
             if (!leavesDue(first)) {
