@@ -1,0 +1,82 @@
+package io.berth.system.lambda;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** HAProxy before front ends, set up as the manual says. */
+final class HaProxy implements AutoCloseable {
+    private static final String SETTINGS =
+            """
+            global
+              maxconn 200
+            defaults
+              mode http
+              option redispatch 1
+              timeout connect 5s
+              timeout client 16m
+              timeout server 16m
+            listen berth
+              bind 127.0.0.1:%d
+              balance roundrobin
+              option httpchk GET /live
+              timeout check 30s
+            """;
+
+    private final Process process;
+    private final int port;
+
+    HaProxy(final Path directory, final String... urls) throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        final StringBuilder settings = new StringBuilder(SETTINGS.formatted(port));
+        for (int i = 0; i < urls.length; i++) {
+            settings.append(
+                    "  server front-%d %s check inter 500ms%n"
+                            .formatted(i, URI.create(urls[i]).getAuthority()));
+        }
+        final Path file = Files.writeString(directory.resolve("haproxy.cfg"), settings);
+        process =
+                new ProcessBuilder(program(), "-db", "-f", file.toString())
+                        .redirectErrorStream(true)
+                        .redirectOutput(directory.resolve("haproxy.log").toFile())
+                        .start();
+    }
+
+    /** Skips the test where there is none. */
+    static String program() {
+        final Optional<Path> found =
+                Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":"))
+                        .map(directory -> Path.of(directory, "haproxy"))
+                        .filter(Files::isExecutable)
+                        .findFirst();
+        assumeTrue(found.isPresent(), "haproxy is not installed");
+        return found.get().toString();
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + port;
+    }
+
+    boolean listens() {
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            return socket.isConnected();
+        } catch (final IOException notYet) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

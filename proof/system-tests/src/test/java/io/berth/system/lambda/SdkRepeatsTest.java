@@ -1,0 +1,238 @@
+package io.berth.system.lambda;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.client.FunctionSettings;
+import io.berth.history.CheckerSettings;
+import io.berth.history.HistoryChecker;
+import io.berth.history.HistoryReport;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.cluster.Signal;
+import io.berth.proof.harness.FunctionJar;
+import io.berth.proof.harness.Harness;
+import io.berth.schemas.protocol.SandboxKind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.lambda.model.InvokeResponse;
+import software.amazon.awssdk.services.lambda.model.LambdaException;
+
+/** The Java SDK, with its own time limits and retries, against front ends behind HAProxy. */
+@Tag("long")
+@Timeout(600)
+class SdkRepeatsTest {
+    private static final int CALLERS = 8;
+    private static final int RESERVED = 6;
+    private static final String INVOKE = "/2015-03-31/functions/slow/invocations";
+    private static final String STREAM =
+            "/2021-11-15/functions/slow/response-streaming-invocations";
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** By call; 0: no answer came. */
+    private final Map<String, Integer> statuses = new ConcurrentHashMap<>();
+
+    private final AtomicInteger served = new AtomicInteger();
+    private volatile boolean isOver;
+    @TempDir private Path directory;
+    private LambdaCell cell;
+    private Path notes;
+
+    @AfterEach
+    void stop() {
+        isOver = true;
+        threads.shutdownNow();
+        CloseHelper.close(cell);
+    }
+
+    @Test
+    void shouldRunEachRequestOnceWhoeverTimesOutOrDies() throws Exception {
+        HaProxy.program();
+        notes = Files.createFile(directory.resolve("runs"));
+        cell =
+                new LambdaCell(
+                        new LocalClusterContext().nodes(3).workers(2).frontEnds(2).records(true));
+        create("slow", FunctionSettings.NONE_RESERVED);
+        create("quick", RESERVED);
+        final HaProxy proxy = cell.own(new HaProxy(directory, cell.url(0), cell.url(1)));
+        cell.await("HAProxy", proxy::listens);
+
+        repeatByHand();
+        outlastTimeoutAndFrontEnd();
+        killUnderLoad(cell.sdk(proxy.url()));
+
+        final List<String> runs = runs();
+        final Set<String> ran = new HashSet<>(runs);
+        assertEquals(ran.size(), runs.size(), "calls ran twice");
+        statuses.forEach(
+                (name, status) -> {
+                    if (status == 200 || status == 429 || status == 500) {
+                        assertEquals(
+                                status == 200, ran.contains(name), name + " was told " + status);
+                    }
+                });
+        final HistoryReport report =
+                HistoryChecker.check(
+                        cell.cluster().history().recorded(false), CheckerSettings.lenient());
+        assertEquals(Map.of(), report.byPromise(), report::toString);
+        assertTrue(report.runs() >= runs.size(), report::toString);
+    }
+
+    private void create(final String name, final long reserved) {
+        final String code =
+                FunctionJar.write(directory.resolve(name + ".jar"), NotingFunction.class);
+        cell.createFunction(
+                FunctionSettings.defaults("default", name)
+                        .with(
+                                draft -> {
+                                    draft.kind = SandboxKind.HANDLER;
+                                    draft.code = code;
+                                    draft.timeoutNs =
+                                            TimeUnit.SECONDS.toNanos(
+                                                    reserved == RESERVED ? 10 : 60);
+                                    draft.reservedConcurrency = reserved;
+                                }));
+    }
+
+    private void repeatByHand() throws Exception {
+        for (final String path : List.of(INVOKE, STREAM)) {
+            final String name = UUID.randomUUID().toString();
+            for (int number = 1; number <= 2; number++) {
+                final String body = attempt(number - 1, path, name, number, 0).get().body();
+                assertTrue(body.contains(payload(name, 0)), body);
+            }
+        }
+        assertEquals(payload("overtaken", 0), attempt(1, INVOKE, "overtaken", 2, 0).get().body());
+        assertEquals(409, attempt(0, INVOKE, "overtaken", 1, 0).get().statusCode());
+        assertEquals(3, runs().size());
+    }
+
+    /** 40 s are more than the SDK waits for an answer, and more than a dead client's grace. */
+    private void outlastTimeoutAndFrontEnd() throws Exception {
+        final LambdaClient sdk = cell.sdk(cell.url(1));
+        final Future<Integer> patient = threads.submit(() -> call(sdk, "slow", "patient", 40_000));
+        attempt(0, INVOKE, "orphan", 1, 40_000);
+        cell.await("both runs", () -> runs().containsAll(List.of("patient", "orphan")));
+        cell.strike(Signal.KILL, cell.frontEnd(0));
+        assertEquals(
+                payload("orphan", 40_000), attempt(1, INVOKE, "orphan", 2, 40_000).get().body());
+        assertEquals(200, patient.get());
+        assertEquals(5, runs().size());
+        cell.restartFrontEnds();
+    }
+
+    private void killUnderLoad(final LambdaClient sdk) throws Exception {
+        final List<Future<?>> callers = new ArrayList<>();
+        for (int i = 0; i < CALLERS; i++) {
+            callers.add(
+                    threads.submit(
+                            () -> {
+                                while (!isOver) {
+                                    final String name = UUID.randomUUID().toString();
+                                    statuses.put(name, call(sdk, "quick", name, 40));
+                                }
+                            }));
+        }
+        awaitServed(callers);
+        cell.strike(Signal.KILL, cell.frontEnd(1));
+        awaitServed(callers);
+        cell.restartFrontEnds();
+        cell.strike(Signal.KILL, cell.cluster().node(cell.cluster().awaitLeader(Harness.LIMIT)));
+        awaitServed(callers);
+        // Together, so that there are repeats whose first attempt nobody can tell of.
+        final LocalProcess busiest =
+                Collections.max(
+                        cell.cluster().workers(),
+                        Comparator.comparingInt(one -> cell.worker(one).busy()));
+        cell.strike(Signal.KILL, List.of(busiest, cell.frontEnd(0)));
+        awaitServed(callers);
+        isOver = true;
+        for (final Future<?> caller : callers) {
+            caller.get();
+        }
+    }
+
+    private void awaitServed(final List<Future<?>> callers) {
+        final int wanted = served.get() + 200;
+        cell.await(
+                "results",
+                () -> served.get() >= wanted || callers.stream().anyMatch(Future::isDone));
+    }
+
+    private int call(
+            final LambdaClient sdk, final String function, final String name, final int ms) {
+        try {
+            final InvokeResponse answer =
+                    sdk.invoke(
+                            request ->
+                                    request.functionName(function)
+                                            .payload(SdkBytes.fromUtf8String(payload(name, ms))));
+            assertEquals(payload(name, ms), answer.payload().asUtf8String());
+            served.incrementAndGet();
+            return answer.statusCode();
+        } catch (final LambdaException refused) {
+            return refused.statusCode();
+        } catch (final SdkClientException silence) {
+            return 0;
+        }
+    }
+
+    private Future<HttpResponse<String>> attempt(
+            final int frontEnd,
+            final String path,
+            final String name,
+            final int number,
+            final int ms) {
+        return http.sendAsync(
+                HttpRequest.newBuilder(URI.create(cell.url(frontEnd) + path))
+                        .header("amz-sdk-invocation-id", name)
+                        .header("amz-sdk-request", "attempt=" + number + "; max=3")
+                        .POST(HttpRequest.BodyPublishers.ofString(payload(name, ms)))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    private String payload(final String name, final int ms) {
+        return "\"" + notes + '|' + name + '|' + ms + '"';
+    }
+
+    private List<String> runs() {
+        try {
+            return Files.readAllLines(notes);
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+}
