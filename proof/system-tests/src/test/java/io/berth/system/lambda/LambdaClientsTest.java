@@ -1,0 +1,412 @@
+package io.berth.system.lambda;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.berth.client.BerthClient;
+import io.berth.client.FunctionSettings;
+import io.berth.client.InvokeClientContext;
+import io.berth.client.protocol.ClientSettings;
+import io.berth.client.protocol.EndReason;
+import io.berth.front.FrontEndSettings;
+import io.berth.front.access.AccessKey;
+import io.berth.front.access.AccessKeys;
+import io.berth.front.http.Json;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.cluster.PropertiesFile;
+import io.berth.proof.front.AwsProgram;
+import io.berth.proof.harness.Harness;
+import io.berth.wire.PayloadLimits;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.services.lambda.LambdaAsyncClient;
+import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.lambda.model.InvokeResponse;
+import software.amazon.awssdk.services.lambda.model.InvokeWithResponseStreamResponseHandler;
+import software.amazon.awssdk.services.lambda.model.LambdaException;
+import software.amazon.awssdk.services.lambda.model.ResourceNotFoundException;
+import software.amazon.awssdk.services.lambda.model.TooManyRequestsException;
+
+/** AWS's own clients on one cell. One front end has no access keys, the other checks signatures. */
+@Tag("long")
+@Timeout(300)
+class LambdaClientsTest {
+    private static final Path FILES = Path.of("src/test/resources/lambda").toAbsolutePath();
+    private static final Path RECORDED =
+            Path.of(System.getProperty("berth.lambda.recorded", "../../../shared/lambda"))
+                    .toAbsolutePath();
+    private static final String PYTHON = "/usr/bin/python3";
+    private static final int OPEN = 0;
+    private static final int SIGNED = 1;
+
+    /**
+     * What each client sees of a log tail, a result, an error, an alias, a limit of 0 and a
+     * deletion.
+     */
+    private static final String LIFE =
+            """
+            hello
+            result 42
+            Unhandled boom
+            version 1
+            TooManyRequestsException
+            ResourceNotFoundException
+            """;
+
+    @TempDir static Path home;
+    private static LambdaCell cell;
+    private static AccessKey key;
+    private static LambdaClient sdk;
+    private static LambdaAsyncClient async;
+    private static SdkBytes code;
+
+    @BeforeAll
+    static void start() throws IOException {
+        cell = new LambdaCell(new LocalClusterContext().nodes(1).workers(1).frontEnds(2));
+        final AccessKeys keys = AccessKeys.loadOrMake(home.resolve("access.keys"));
+        key = keys.add("default");
+        keys.add("other");
+        PropertiesFile.update(
+                cell.frontEnd(SIGNED).directory().resolve("front-end.properties"),
+                Map.of(
+                        FrontEndSettings.ACCESS_KEYS,
+                        keys.file().toString(),
+                        FrontEndSettings.DRAIN,
+                        "8s"));
+        cell.frontEnd(SIGNED).stop(Harness.LIMIT);
+        cell.restartFrontEnds();
+        sdk = signing(key);
+        async =
+                cell.own(
+                        LambdaCell.pointed(LambdaAsyncClient.builder(), cell.url(SIGNED), key)
+                                .build());
+        try (ZipOutputStream zip =
+                new ZipOutputStream(Files.newOutputStream(home.resolve("code.zip")))) {
+            for (final String file : List.of("function.py", "stream.mjs")) {
+                zip.putNextEntry(new ZipEntry(file));
+                Files.copy(FILES.resolve(file), zip);
+            }
+        }
+        code = SdkBytes.fromByteArray(Files.readAllBytes(home.resolve("code.zip")));
+        create("echo");
+        create("stream", "nodejs20.x", "stream.handler");
+    }
+
+    @AfterAll
+    static void end() {
+        CloseHelper.close(cell);
+    }
+
+    private static LambdaClient signing(final AccessKey with) {
+        return cell.own(LambdaCell.pointed(LambdaClient.builder(), cell.url(SIGNED), with).build());
+    }
+
+    private static void create(final String name) {
+        create(name, "python3.11", "function.handler");
+    }
+
+    private static void create(final String name, final String runtime, final String handler) {
+        sdk.createFunction(
+                function ->
+                        function.functionName(name)
+                                .runtime(runtime)
+                                .handler(handler)
+                                .timeout(600)
+                                .memorySize(256)
+                                .publish(true)
+                                .role("arn:aws:iam::000000000000:role/any")
+                                .code(from -> from.zipFile(code)));
+        sdk.waiter().waitUntilFunctionActiveV2(function -> function.functionName(name));
+    }
+
+    /** With apostrophes for quotes. */
+    private static SdkBytes json(final String text) {
+        return SdkBytes.fromUtf8String(text.replace('\'', '"'));
+    }
+
+    private static InvokeResponse invoke(final String name, final String event) {
+        return sdk.invoke(call -> call.functionName(name).payload(json(event)).logType("Tail"));
+    }
+
+    private static String refusal(final Runnable call) {
+        return assertThrows(LambdaException.class, call::run).awsErrorDetails().errorCode();
+    }
+
+    private static String run(final String program, final String script, final String... arguments)
+            throws Exception {
+        final List<String> command =
+                new ArrayList<>(List.of(program, FILES.resolve(script).toString()));
+        command.addAll(List.of(arguments));
+        final ProcessBuilder builder =
+                AwsProgram.of(command, home, cell.url(SIGNED), key)
+                        .redirectOutput(home.resolve("out").toFile())
+                        .redirectError(home.resolve("err").toFile());
+        // More attempts would only wait longer for the same refusal.
+        builder.environment()
+                .putAll(Map.of("AWS_MAX_ATTEMPTS", "2", "PYTHONDONTWRITEBYTECODE", "1"));
+        final Process process = builder.start();
+        try {
+            assertEquals(0, process.waitFor(), Files.readString(home.resolve("err")));
+        } finally {
+            process.destroyForcibly();
+        }
+        return Files.readString(home.resolve("out"));
+    }
+
+    private static void assumeBoto3() {
+        assumeTrue(
+                Files.exists(Path.of("/usr/lib/python3/dist-packages/boto3")),
+                "python3-boto3 is missing");
+    }
+
+    @Test
+    void shouldServeTheCommandLine() throws Exception {
+        assumeTrue(Files.exists(Path.of("/usr/bin/aws")), "awscli is missing");
+        assertEquals(LIFE, run("bash", "with-cli.sh"));
+    }
+
+    @Test
+    void shouldServeBoto3() throws Exception {
+        assumeBoto3();
+        assertEquals(LIFE, run(PYTHON, "with_boto3.py"));
+    }
+
+    @Test
+    void shouldServeTheSdkForJavaScript() throws Exception {
+        assumeTrue(
+                Files.exists(Path.of("../../node_modules/@aws-sdk/client-lambda")),
+                "@aws-sdk/client-lambda is missing: npm ci");
+        assertEquals(LIFE + "one two{\"InvokeComplete\":{}}", run("node", "with-sdk.mjs"));
+    }
+
+    @Test
+    void shouldServeTheSdkForJava() throws IOException {
+        final String name = "by-java";
+        create(name);
+        final List<String> seen = new ArrayList<>();
+        final InvokeResponse said = invoke(name, "{'say': 'hello', 'return': 42}");
+        final String[] log =
+                new String(Base64.getDecoder().decode(said.logResult()), UTF_8).split("\n");
+        seen.add(log[1]);
+        seen.add("result " + said.payload().asUtf8String());
+        final InvokeResponse failed = invoke(name, "{'fail': 'boom'}");
+        seen.add(
+                failed.functionError()
+                        + " "
+                        + Json.MAPPER
+                                .readTree(failed.payload().asByteArray())
+                                .get("errorMessage")
+                                .asText());
+        sdk.createAlias(alias -> alias.functionName(name).name("live").functionVersion("1"));
+        seen.add("version " + invoke(name + ":live", "{}").executedVersion());
+        sdk.putFunctionConcurrency(
+                limit -> limit.functionName(name).reservedConcurrentExecutions(0));
+        seen.add(refusal(() -> invoke(name, "{}")));
+        sdk.deleteFunction(function -> function.functionName(name));
+        seen.add(refusal(() -> invoke(name, "{}")));
+
+        assertEquals(LIFE.lines().toList(), seen);
+        assertEquals(
+                "START RequestId: " + said.responseMetadata().requestId() + " Version: $LATEST",
+                log[0]);
+    }
+
+    /** The recordings are no part of the repository: without them there is no such test. */
+    @TestFactory
+    Stream<DynamicTest> shouldAnswerAsLambdaWasRecordedTo() {
+        return DynamicTest.stream(
+                Stream.of(RECORDED).filter(Files::exists),
+                folder -> "field by field",
+                folder -> {
+                    assumeBoto3();
+                    assertEquals(
+                            """
+                    lambda_runtime_error.Payload.requestId: missing
+                    lambda_runtime_error.Payload.stackTrace: missing
+                    reserved_concurrency.retryAfterSeconds: not recorded
+                    """,
+                            run(PYTHON, "recorded.py", folder.toString()));
+                });
+    }
+
+    @Test
+    void shouldCarrySixMegabytesAndAClientContext() {
+        final String largest = "'" + "x".repeat(PayloadLimits.WHOLE - 13) + "'";
+        assertTrue(json(largest).equals(invoke("echo", "{'return':" + largest + "}").payload()));
+        assertEquals(
+                "RequestTooLargeException",
+                refusal(() -> invoke("echo", "{'return': " + largest + "}")));
+
+        final String context =
+                Base64.getEncoder()
+                        .encodeToString(json("{'custom':\r\n{'to': 'Zoë'}}").asByteArray());
+        final InvokeResponse answer =
+                sdk.invoke(
+                        call ->
+                                call.functionName("echo")
+                                        .payload(json("{'custom': 1}"))
+                                        .clientContext(context));
+        assertEquals("{\"to\": \"Zoë\"}", answer.payload().asUtf8String().replace("\\u00eb", "ë"));
+    }
+
+    @Test
+    void shouldBeReachedByFunctions() {
+        assertEquals("\"inner\"", invoke("echo", "{'call': 'echo:1'}").payload().asUtf8String());
+    }
+
+    @Test
+    void shouldLetInByKeyAndOnlyToTheTenantsOfItsOwn() {
+        final Consumer<LambdaClient> call = client -> client.invoke(to -> to.functionName("echo"));
+        call.accept(cell.sdk(cell.url(OPEN)));
+        assertEquals(
+                "UnrecognizedClientException",
+                refusal(() -> call.accept(cell.sdk(cell.url(SIGNED)))));
+        assertEquals(
+                "InvalidSignatureException",
+                refusal(() -> call.accept(signing(new AccessKey(key.id(), "", "wrong")))));
+        final AccessKey other = new AccessKeys(home.resolve("access.keys")).all().get(1);
+        assertEquals("AccessDeniedException", refusal(() -> call.accept(signing(other))));
+    }
+
+    private static CompletableFuture<String> stream(
+            final String name, final String event, final StringBuffer seen) {
+        return async.invokeWithResponseStream(
+                        call -> call.functionName(name).payload(json(event)),
+                        InvokeWithResponseStreamResponseHandler.builder()
+                                .onResponse(
+                                        head -> seen.append(head.executedVersion()).append(": "))
+                                .subscriber(
+                                        InvokeWithResponseStreamResponseHandler.Visitor.builder()
+                                                .onPayloadChunk(
+                                                        chunk ->
+                                                                seen.append(
+                                                                        chunk.payload()
+                                                                                .asUtf8String()))
+                                                .onInvokeComplete(
+                                                        end ->
+                                                                seen.append(", error ")
+                                                                        .append(end.errorCode()))
+                                                .build())
+                                .build())
+                .thenApply(done -> seen.toString());
+    }
+
+    private static String stream(final String name, final String event) {
+        return stream(name, event, new StringBuffer()).join();
+    }
+
+    @Test
+    void shouldStreamResultsAndTheirErrors() {
+        assertEquals("1: one two, error null", stream("stream:1", "{}"));
+        assertEquals("$LATEST: one , error RangeError", stream("stream", "{'end': 'fail'}"));
+        assertEquals("$LATEST: 42, error null", stream("echo", "{'return': 42}"));
+        assertTrue(
+                stream("stream", "{'mebibytes': 8}")
+                        .equals("$LATEST: one " + "x".repeat(8 << 20) + "two, error null"));
+        assertEquals(
+                ResourceNotFoundException.class,
+                assertThrows(CompletionException.class, () -> stream("none", "{}"))
+                        .getCause()
+                        .getClass());
+    }
+
+    @Test
+    void shouldRunAStreamToItsEndWhoseReaderHasGone() throws IOException {
+        create("unread", "nodejs20.x", "stream.handler");
+        final URI url = URI.create(cell.url(OPEN));
+        try (Socket reader = new Socket(url.getHost(), url.getPort())) {
+            reader.getOutputStream()
+                    .write(
+                            ("POST /2021-11-15/functions/unread/response-streaming-invocations HTTP/1.1\r\n"
+                                            + "Content-Length: 16\r\n\r\n{\"mebibytes\":32}")
+                                    .getBytes(UTF_8));
+            assertEquals("HTTP/1.1 200", new String(reader.getInputStream().readNBytes(12), UTF_8));
+        }
+        // A run that is cancelled takes its sandbox with it.
+        cell.await(
+                "its sandbox to be idle",
+                () -> cell.operator().describeFunction("default", "unread").idle() == 1);
+    }
+
+    @Test
+    void shouldHoldALimitOverFrontEndsAndAnswerEveryCallWhenItEnds() {
+        create("single");
+        sdk.putFunctionConcurrency(
+                limit -> limit.functionName("single").reservedConcurrentExecutions(1));
+        final CompletableFuture<String> endless =
+                CompletableFuture.supplyAsync(
+                        () -> refusal(() -> invoke("single", "{'sleep': 600}")));
+        cell.await("an endless call", () -> runs("single"));
+        final TooManyRequestsException throttled =
+                assertThrows(
+                        TooManyRequestsException.class,
+                        () -> cell.sdk(cell.url(OPEN)).invoke(call -> call.functionName("single")));
+        assertEquals(
+                "ReservedFunctionConcurrentInvocationLimitExceeded 1",
+                throttled.reasonAsString() + " " + throttled.retryAfterSeconds());
+
+        final StringBuffer seen = new StringBuffer();
+        final CompletableFuture<String> stream = stream("stream", "{'end': 'never'}", seen);
+        cell.await("the first part, before the function ends", () -> seen.indexOf("one") > 0);
+        cell.createFunction(FunctionSettings.defaults("default", "short"));
+        final CompletableFuture<InvokeResponse> brief =
+                async.invoke(call -> call.functionName("short").payload(json("2000000")));
+        cell.await("a short call", () -> brief.isDone() || runs("short"));
+        cell.frontEnd(SIGNED).stop(Harness.LIMIT);
+        cell.await("its exit code", () -> cell.frontEnd(SIGNED).exitCode().isPresent());
+        final int exitCode = cell.frontEnd(SIGNED).exitCode().getAsInt();
+        cell.restartFrontEnds();
+
+        assertEquals(0, exitCode);
+        assertNull(brief.join().functionError());
+        assertEquals("OutcomeUnknownException", endless.join());
+        assertEquals("$LATEST: one , error OutcomeUnknownException", stream.join());
+    }
+
+    private static boolean runs(final String function) {
+        return cell.operator().describeFunction("default", function).busy() == 1;
+    }
+
+    @Test
+    void shouldCallMoreNamesThanAClientHasRoomFor() {
+        try (BerthClient client =
+                BerthClient.connect(
+                        new InvokeClientContext()
+                                .ingressEndpoints(cell.cluster().ingress())
+                                .settings(ClientSettings.defaults().withFunctions(2)))) {
+            for (final String name :
+                    List.of("echo", "a", "b", "c", "echo", "b", "c", "a", "echo")) {
+                assertEquals(
+                        name.equals("echo") ? EndReason.NONE : EndReason.UNKNOWN_FUNCTION,
+                        client.invoke("default/" + name, new byte[0]).join().reason());
+            }
+        }
+    }
+}

@@ -1,0 +1,47 @@
+"""The function that the clients deploy. Its event says what it does."""
+
+import json
+import os
+import sys
+import time
+from typing import Any
+
+
+def handler(event: Any, context: Any) -> Any:
+    if "say" in event:
+        print(event["say"], flush=True)
+    if "fail" in event:
+        raise Exception(event["fail"])
+    if "exit" in event:
+        sys.exit(event["exit"])
+    if "sleep" in event:
+        time.sleep(event["sleep"])
+    if "bytes" in event:
+        return "x" * event["bytes"]
+    if "custom" in event:
+        return context.client_context.custom
+    if "call" in event:
+        return call(event["call"])
+    if "foo" in event:
+        return {"event": event, "context": describe(context)}
+    return event.get("return", event)
+
+
+def describe(context: Any) -> dict[str, Any]:
+    names = """invoked_function_arn function_version function_name memory_limit_in_mb
+        aws_request_id log_group_name log_stream_name client_context"""
+    return {name: getattr(context, name) for name in names.split()}
+
+
+def call(function: str) -> Any:
+    from urllib.request import urlopen
+
+    path = f"/2015-03-31/functions/{function}/invocations"
+    with urlopen(os.environ["AWS_ENDPOINT_URL"] + path, b'{"return": "inner"}') as body:
+        return json.load(body)
+
+
+if os.environ.get("AT_START") == "exit":
+    sys.exit(0)
+if os.environ.get("AT_START") == "fail":
+    raise Exception("Runtime startup fails")
