@@ -17,8 +17,11 @@ public final class BerthFrontEnd {
     /** What its log says, before its URL, once it has its port. */
     public static final String LISTENS = "listens at ";
 
+    /** The exit code for wrong settings: another start is no use. */
+    public static final int USAGE = 2;
+
     private static final int UNEXPECTED = 1;
-    private static final int USAGE = 2;
+
     private static final int IN_USE = 3;
     private static final long WATCH_NS = TimeUnit.SECONDS.toNanos(1);
 

@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
 
 /** A file of access keys, a line each: {@code ID = TENANT/SECRET}. Safe from any thread. */
 public final class AccessKeys {
+    /** What commands call such a file. */
+    public static final String FILE_NAME = "access.keys";
+
     private static final Pattern ID = Pattern.compile("[\\w-]{1,128}");
     private static final Pattern VALUE = Pattern.compile("([^/]+?) */ *([!-~]{16,128})");
 

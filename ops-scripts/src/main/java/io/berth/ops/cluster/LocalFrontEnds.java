@@ -6,6 +6,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.front.BerthFrontEnd;
 import io.berth.front.FrontEndSettings;
+import io.berth.front.access.AccessKeys;
 import io.berth.metrics.HttpAddress;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
@@ -32,6 +33,7 @@ public final class LocalFrontEnds {
     static final String PREFIX = "front-end-";
     static final String FILE = "front-end.properties";
 
+    private static final Path OWN_ACCESS_KEYS = Path.of(PREFIX + 0, AccessKeys.FILE_NAME);
     private static final String HOST = "127.0.0.1";
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final int PROBE_LIMIT_MS = 1_000;
@@ -79,6 +81,11 @@ public final class LocalFrontEnds {
                 .path(FrontEndSettings.ACCESS_KEYS);
     }
 
+    /** Where commands make that file. */
+    Path ownAccessKeys() {
+        return cluster.directory().resolve(OWN_ACCESS_KEYS);
+    }
+
     /** Writes their settings, and refuses a port that can't be had before anything starts. */
     void layOut() throws IOException {
         if (context.httpPort() != 0) {
@@ -90,6 +97,12 @@ public final class LocalFrontEnds {
             settings.putIfAbsent(HttpAddress.KEY, HOST + ':' + freePort());
             // Before 'cluster stop' loses its patience.
             settings.putIfAbsent(FrontEndSettings.DRAIN, "5s");
+            // The directory may have been moved or copied.
+            if (Path.of(settings.getOrDefault(FrontEndSettings.ACCESS_KEYS, ""))
+                            .endsWith(OWN_ACCESS_KEYS)
+                    && Files.exists(ownAccessKeys())) {
+                settings.put(FrontEndSettings.ACCESS_KEYS, ownAccessKeys().toString());
+            }
             settings.putAll(context.frontEndProperties());
             PropertiesFile.update(file(process), settings);
         }
@@ -125,7 +138,7 @@ public final class LocalFrontEnds {
                 // Another cluster that starts now may take the port first.
                 for (int i = 0; i < MOST_TRIES && !process.isRunning(); i++) {
                     startAt(process, given);
-                    if (given != 0 || process.exitCode().orElse(0) == 2) {
+                    if (given != 0 || process.exitCode().orElse(0) == BerthFrontEnd.USAGE) {
                         break;
                     }
                 }

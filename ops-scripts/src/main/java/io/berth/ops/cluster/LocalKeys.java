@@ -76,7 +76,7 @@ public final class LocalKeys {
         if (areRequired && frontEnds.accessKeys() == null) {
             frontEnds.set(
                     FrontEndSettings.ACCESS_KEYS,
-                    AccessKeys.loadOrMake(file(FRONT_END).resolveSibling("access.keys")).file());
+                    AccessKeys.loadOrMake(frontEnds.ownAccessKeys()).file());
             frontEnds.processes().forEach(open -> open.stop(Duration.ofSeconds(10)));
         }
     }

@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
     HelpCommand.class
 })
 public final class FrontEndCommand {
-    private static final String KEYS_FILE = "access.keys";
 
     /** {@code berth front-end init}. */
     @Command(
@@ -72,7 +71,8 @@ public final class FrontEndCommand {
                             http != null && http.matches("\\d+") ? self.host() + ':' + http : http,
                             self);
             final Path key = directory(settings, FrontEndSettings.KEY, "front-end.key");
-            final Path accessKeys = directory(settings, FrontEndSettings.ACCESS_KEYS, KEYS_FILE);
+            final Path accessKeys =
+                    directory(settings, FrontEndSettings.ACCESS_KEYS, AccessKeys.FILE_NAME);
             checkChanges(settings);
             HostSettings.makeDirectories(key.getParent());
             final Identity identity = Identity.loadOrMake(key);
@@ -170,7 +170,7 @@ public final class FrontEndCommand {
             final boolean isFirst = settings.accessKeys() == null;
             final AccessKeys keys =
                     isFirst
-                            ? AccessKeys.loadOrMake(file.resolveSibling(KEYS_FILE))
+                            ? AccessKeys.loadOrMake(file.resolveSibling(AccessKeys.FILE_NAME))
                             : settings.accessKeys();
             final AccessKey key = keys.add(tenant);
             if (isFirst) {

@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.ops.BerthCommand;
+import io.berth.transport.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +30,8 @@ class OperatorCommandsTest {
     void shouldStartUseSnapshotRestartAndStopALocalCluster() throws IOException {
         final Path cluster = directory.resolve("cluster");
         try {
-            berth(0, "cluster", "start", "--workers", "1", "--dir", cluster.toString());
+            final JsonNode started =
+                    withJson(0, "cluster", "start", "--workers", "1", "--dir", cluster.toString());
             berth(
                     0,
                     "functions",
@@ -45,6 +50,7 @@ class OperatorCommandsTest {
                     berth(0, "workers", "list", "--dir", cluster.toString()).contains("worker-0"));
             berth(0, "invoke", "tests/f", "--payload", "1000", "--dir", cluster.toString());
 
+            assertEquals(200, invokeOverHttp(started.get("url").asText(), cluster));
             takeWorkersOutOfUseAndBack(cluster.toString());
             setLimitsAndPolicy(cluster.toString());
             describeAndCancel(cluster.toString());
@@ -70,7 +76,7 @@ class OperatorCommandsTest {
 
             berth(0, "cluster", "stop", "--dir", cluster.toString());
             // Taken up again from its snapshot and log: the function is still there.
-            berth(0, "cluster", "start", "--workers", "1", "--dir", cluster.toString());
+            startWithKeysOnAnotherPort(cluster);
             assertTrue(
                     berth(0, "functions", "list", "--dir", cluster.toString()).contains("tests/f"));
             berth(0, "functions", "delete", "tests/f", "--dir", cluster.toString());
@@ -82,6 +88,35 @@ class OperatorCommandsTest {
         } finally {
             berth(0, "cluster", "stop", "--dir", cluster.toString());
         }
+    }
+
+    private void startWithKeysOnAnotherPort(final Path cluster) throws IOException {
+        final String port = Integer.toString(new FreePorts().next());
+        berth(
+                0,
+                "cluster",
+                "start",
+                "--workers",
+                "1",
+                "--http",
+                port,
+                "--require-keys",
+                "--dir",
+                cluster.toString());
+        assertEquals(403, invokeOverHttp("http://127.0.0.1:" + port, cluster));
+    }
+
+    private int invokeOverHttp(final String url, final Path cluster) throws IOException {
+        berth(0, "functions", "create", "web", "--dir", cluster.toString());
+        final HttpURLConnection call =
+                (HttpURLConnection)
+                        URI.create(url + "/2015-03-31/functions/web/invocations")
+                                .toURL()
+                                .openConnection(Proxy.NO_PROXY);
+        call.setRequestMethod("POST");
+        final int status = call.getResponseCode();
+        berth(0, "functions", "delete", "web", "--dir", cluster.toString());
+        return status;
     }
 
     private void takeWorkersOutOfUseAndBack(final String dir) throws IOException {
