@@ -110,7 +110,9 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final HttpObject part) {
         undecodedBytes = 0;
-        if (!channel.isActive()) {
+        if (!channel.isActive() || session.isEnding()) {
+            // Not closed: with its last breath a runtime would log an error that is none.
+            channel.config().setAutoRead(false);
             return;
         }
         if (part.decoderResult().isFailure()) {
@@ -132,10 +134,11 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void begin(final HttpRequest head) {
         // Answers would be out of order, or pile up unread.
-        if (isWaiting || !channel.isWritable() || !session.admitsRequest()) {
+        if (isWaiting || !channel.isWritable()) {
             close();
             return;
         }
+        session.countRequest();
         request = head;
         keepsAlive = HttpUtil.isKeepAlive(head);
         bodyLength = 0;

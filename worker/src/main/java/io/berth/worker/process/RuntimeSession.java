@@ -282,12 +282,16 @@ final class RuntimeSession {
 
     /** Whether it may have one more connection. */
     boolean admits(final RuntimeConnection connection) {
-        return admitsRequest()
-                && connections.size() < 2 * spec.slots() + SPARE_CONNECTIONS
+        countRequest();
+        return connections.size() < 2 * spec.slots() + SPARE_CONNECTIONS
                 && connections.add(connection);
     }
 
-    boolean admitsRequest() {
+    boolean isEnding() {
+        return isEnding;
+    }
+
+    void countRequest() {
         if (++requests > MOST_REQUESTS) {
             endFor(
                     FunctionError.of(
@@ -296,7 +300,6 @@ final class RuntimeSession {
                                     + MOST_REQUESTS
                                     + " times without taking a call"));
         }
-        return !isEnding;
     }
 
     private void endFor(final FunctionError error) {
