@@ -11,6 +11,7 @@ enum Targets {
     NODE(NodeTarget.class, NodeTarget::fuzzerTestOneInput, Seeds::node),
     CLIENT(ClientTarget.class, ClientTarget::fuzzerTestOneInput, Seeds::client),
     WORKER(WorkerTarget.class, WorkerTarget::fuzzerTestOneInput, Seeds::worker),
+    TRANSFER(TransferTarget.class, TransferTarget::fuzzerTestOneInput, TransferTarget::seeds),
     ADMIN_ANSWER(
             AdminAnswerTarget.class, AdminAnswerTarget::fuzzerTestOneInput, Seeds::adminAnswers),
     FRAGMENT(FragmentTarget.class, FragmentTarget::fuzzerTestOneInput, Seeds::fragments),

@@ -1,10 +1,14 @@
 package io.berth.system;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.client.InvokeOptions;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.ops.cluster.LocalKeys;
+import io.berth.wire.CallAttributes;
+import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,6 +30,7 @@ class ReleasedPeersTest {
                                 .workerMain(ReleasedProcess.class.getName()))) {
             fleet.createFunction("echo", Duration.ofSeconds(5));
             assertTrue(fleet.invoke("echo", Duration.ofMillis(1), DEADLINE).get().isOk());
+            assertServesWhatItCan(fleet);
             try (AdminSession operator = fleet.operator()) {
                 // As 'berth cluster start' does, without and with --require-keys.
                 new LocalKeys(fleet.cluster).setUp(operator, false);
@@ -38,8 +43,27 @@ class ReleasedPeersTest {
         }
     }
 
+    private static void assertServesWhatItCan(final Fleet fleet) throws IOException {
+        final String function = Fleet.TENANT + "/echo";
+        final InvokeOptions logged =
+                InvokeOptions.defaults().withAttributes(CallAttributes.NONE.withLogTail(true));
+        final byte[] streamed = fleet.client().stream(function, new byte[0], logged).readAllBytes();
+        assertEquals("done", new String(streamed, StandardCharsets.UTF_8));
+        final String end = fleet.client().invoke(function, new byte[65_537]).join().message();
+        assertTrue(end.matches("NOT_RUN.PAYLOAD_TOO_LARGE.*upgrade the worker at .*"), end);
+        fleet.awaitNothingHeld(DEADLINE);
+        assertEquals(0, fleet.workerCounter(fleet.cluster.worker(0), "berth-worker-malformed"));
+    }
+
     /** One call of a synthetic function by the released client, in this process. */
     static void callWithReleasedClient(final Fleet fleet, final String function) throws Exception {
+        assertEquals("RAN(NONE)", askReleasedClient(fleet, function, "1000", "message"));
+    }
+
+    /** What this method of the result says, of one call by the released client. */
+    static Object askReleasedClient(
+            final Fleet fleet, final String function, final String payload, final String method)
+            throws Exception {
         try (URLClassLoader released = Released.load(fleet.cluster.node(0).directory())) {
             final Class<?> type = released.loadClass("io.berth.client.BerthClient");
             try (AutoCloseable client =
@@ -52,11 +76,9 @@ class ReleasedPeersTest {
                                         .invoke(
                                                 client,
                                                 Fleet.TENANT + "/" + function,
-                                                "1000".getBytes(StandardCharsets.US_ASCII));
+                                                payload.getBytes(StandardCharsets.US_ASCII));
                 final Object result = call.get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
-                assertTrue(
-                        (boolean) result.getClass().getMethod("isOk").invoke(result),
-                        result::toString);
+                return result.getClass().getMethod(method).invoke(result);
             }
         }
     }

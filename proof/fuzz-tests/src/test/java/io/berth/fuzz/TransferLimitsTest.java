@@ -1,0 +1,204 @@
+package io.berth.fuzz;
+
+import static io.berth.wire.PayloadLimits.INLINE;
+import static io.berth.wire.PayloadLimits.REASSEMBLY;
+import static io.berth.wire.PayloadLimits.WHOLE;
+import static io.berth.wire.PayloadLimits.WINDOW;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.client.protocol.EndReason;
+import io.berth.fuzz.TransferRig.Call;
+import io.berth.fuzz.TransferRig.Run;
+import io.berth.schemas.payload.CloseRunEncoder;
+import io.berth.schemas.payload.MessageHeaderEncoder;
+import io.berth.wire.CallAttributes;
+import io.berth.wire.ResultAttributes;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+/** Limits and budgets of transfers, between a real client and a real worker. */
+class TransferLimitsTest {
+    private static final int BUDGET = 1 << 20;
+    private static final long SECOND = 1_000_000_000L;
+    private static final byte[] SMALL = {1, 2, 3};
+    private static final CallAttributes LONGEST =
+            new CallAttributes(
+                    "r".repeat(128),
+                    "a".repeat(512),
+                    "t".repeat(1_024),
+                    "ü".repeat(2_048),
+                    true,
+                    new CallAttributes.Attempt(-1, 2, 3));
+
+    private TransferRig rig = new TransferRig(BUDGET);
+
+    @Test
+    void shouldReturnFromEverySeedOfTheFuzzer() {
+        TransferTarget.seeds().forEach(seed -> assertEquals(1, TransferTarget.play(seed)));
+    }
+
+    @Test
+    void shouldCarryTheLongestAttributesBothWays() {
+        for (final int length : List.of(0, INLINE, INLINE + 1)) {
+            final Call call = rig.call(new byte[length], false, LONGEST);
+            final Run run = begun();
+            final ResultAttributes said =
+                    new ResultAttributes("€".repeat(300), "E", new byte[5_000]);
+            rig.worker.onResultAttributes(run.sandboxId, 0, run.token, said);
+            end(run, run.payload);
+
+            assertEquals(LONGEST, run.attributes);
+            assertEquals(said, call.attributes);
+            assertEquals(length, call.result.length);
+        }
+        assertThrows(IllegalArgumentException.class, () -> LONGEST.withRequestId("ü".repeat(65)));
+    }
+
+    @Test
+    void shouldSendAnOldWorkerNothingNew() {
+        rig.workerVersion = 1;
+        final Call large = rig.call(new byte[INLINE + 1], false, LONGEST);
+        assertEquals(
+                "NOT_RUN(PAYLOAD_TOO_LARGE): at most 65536 bytes; for more, upgrade the worker at 127.0.0.1:4000",
+                large.text);
+        assertTrue(rig.toWorker.isEmpty());
+
+        final Call stream = rig.call(SMALL, true, LONGEST);
+        assertSame(CallAttributes.NONE, begun().attributes);
+        end(begun(), SMALL);
+        assertArrayEquals(SMALL, stream.streamed.toByteArray());
+    }
+
+    @Test
+    void shouldInterruptAStreamThatAnOldClientCannotTake() {
+        rig.clientVersion = 1;
+        final Call call = call(false);
+        rig.write(begun(), new byte[INLINE + 1]);
+        assertTrue(begun().isInterrupted);
+        end(begun(), SMALL);
+
+        assertEquals(EndReason.FUNCTION_ERROR, call.reason);
+        assertEquals(
+                "result of 65537 bytes is above the limit of 65536",
+                new String(call.result, UTF_8));
+    }
+
+    @Test
+    void shouldLetTransfersAboveTheBudgetWaitAtBothEnds() {
+        rig = new TransferRig(REASSEMBLY);
+        final byte[] largest = new byte[WHOLE];
+        final List<Call> calls =
+                Stream.generate(() -> rig.call(largest, false, LONGEST)).limit(12).toList();
+        assertEquals(10L * WHOLE, rig.settle());
+        assertEquals(12, rig.runs.size());
+
+        List.copyOf(rig.runs).forEach(run -> rig.end(run, true, largest));
+        rig.settle();
+
+        calls.forEach(call -> assertEquals(WHOLE, call.result.length));
+        assertEquals(0, rig.worker.arrivingBytes() + rig.worker.keptResultBytes());
+    }
+
+    @Test
+    void shouldHoldBackAFunctionWhileThereIsNoRoomToPutItsResultTogether() {
+        call(false);
+        final Run first = begun();
+        call(false);
+        final Run second = begun();
+        rig.write(first, new byte[WINDOW]);
+        rig.write(second, new byte[WINDOW]);
+        rig.settle();
+        assertEquals(List.of(WINDOW, 0), List.of(first.taken, second.taken));
+
+        end(first, SMALL);
+
+        assertEquals(WINDOW, second.taken);
+    }
+
+    @Test
+    void shouldBeginNothingInASlotWhoseResultWaitsAboveTheBudget() {
+        rig.sandboxId = 1;
+        final Call slow = unread(2 * BUDGET);
+        call(false);
+        pass(SECOND);
+        assertEquals(List.of(), rig.runs);
+
+        slow.unread = 0;
+        rig.settle();
+        pass(2 * SECOND);
+
+        assertEquals(2 * BUDGET, slow.streamed.size());
+        assertEquals(1, rig.runs.size());
+    }
+
+    @Test
+    void shouldDropResultsFarAboveTheBudgetAndThoseThatNobodyFetches() {
+        unread(3 * BUDGET);
+        unread(3 * BUDGET);
+        assertEquals(1, rig.worker.counts().resultsDropped);
+
+        rig.worker.poll(rig.nowNs + 3 * SECOND);
+
+        assertEquals(0, rig.worker.keptResultBytes());
+    }
+
+    @Test
+    void shouldFetchADamagedChunkAgain() {
+        final Call call = rig.call(new byte[WINDOW], false, LONGEST);
+        rig.step();
+        rig.poll();
+        rig.toWorker.getFirst()[100] = 1;
+
+        assertArrayEquals(call.payload, begun().payload);
+        assertEquals(1, rig.worker.counts().malformed);
+    }
+
+    @Test
+    void shouldNotBelieveAnEndBeforeTheLastByte() {
+        final Call call = call(true);
+        rig.write(begun(), SMALL);
+        rig.end(begun(), true, null);
+        new CloseRunEncoder()
+                .wrapAndApplyHeader(
+                        new UnsafeBuffer(rig.toClient.getLast()), 0, new MessageHeaderEncoder())
+                .transferLength(SMALL.length + 1);
+        rig.settle();
+
+        assertNull(call.end);
+        assertEquals(1, rig.client.malformed());
+    }
+
+    private Call unread(final int length) {
+        final Call call = call(true);
+        call.unread = WINDOW;
+        end(begun(), new byte[length]);
+        return call;
+    }
+
+    private Call call(final boolean wantsStream) {
+        return rig.call(SMALL, wantsStream, CallAttributes.NONE);
+    }
+
+    private Run begun() {
+        rig.settle();
+        return rig.runs.get(rig.runs.size() - 1);
+    }
+
+    private void end(final Run run, final byte[] result) {
+        rig.end(run, true, result);
+        rig.settle();
+    }
+
+    private void pass(final long durationNs) {
+        rig.nowNs += durationNs;
+        rig.settle();
+    }
+}
