@@ -5,6 +5,7 @@ import static io.berth.system.DrillAssert.assertPasses;
 import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.proof.drill.ClientDrills;
 import io.berth.proof.drill.WorkerDrills;
+import io.berth.proof.harness.DrillSettings;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,7 +42,10 @@ class WorkerLossTest {
     @Test
     @Order(2)
     void shouldTellLostAndTakeBackAWorkerThatStallsPastItsGrace() {
-        assertPasses(WorkerDrills.stallPastGrace(Duration.ofMillis(7_500)), RATE, fleet.cluster);
+        assertPasses(
+                WorkerDrills.stallPastGrace(Duration.ofMillis(7_500)),
+                DrillSettings.defaults().withRate(RATE).withTimesMeasuredOnly().withTransfers(),
+                fleet.cluster);
     }
 
     @Test

@@ -60,6 +60,7 @@ import picocli.CommandLine.Option;
     BenchHeartCommand.class,
     BenchSnapshotCommand.class,
     BenchAllocCommand.class,
+    BenchTransferCommand.class,
     BenchProcessCommand.class,
     BenchPerSandboxCommand.class,
     BenchFrontEndCommand.class,

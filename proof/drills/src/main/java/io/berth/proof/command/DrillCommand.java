@@ -106,6 +106,12 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     private int perSandbox;
 
     @Option(
+            names = "--transfers",
+            description =
+                    "Every tenth call of a load carries 300 kB each way; half of them read a stream.")
+    private boolean transfers;
+
+    @Option(
             names = "--processes",
             description = "Each sandbox is a process, in Python; meant for the drills for workers.")
     private boolean processes;
@@ -168,7 +174,8 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
                         rounds,
                         keep == null ? null : directory(),
                         !measuresOnly,
-                        perSandbox);
+                        perSandbox,
+                        transfers);
         final List<DrillReport> reports = new ArrayList<>();
         final DrillRunner runner = new DrillRunner(settings, progress::event);
         try (Cleanup cleanup = new Cleanup("berth-end-drill", runner::close)) {
@@ -218,6 +225,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         map.put("profile", profile);
         map.put("ratePerSecond", rate);
         map.put("perSandbox", perSandbox);
+        map.put("transfers", transfers);
         map.put("processes", processes);
         map.put("drills", reports.stream().map(DrillReport::toMap).toList());
         return map;

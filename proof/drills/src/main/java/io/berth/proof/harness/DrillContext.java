@@ -140,6 +140,9 @@ public final class DrillContext extends Harness {
         final ClientLoadTarget target =
                 connect(shape.deadline(), shape.tenant(), List.of(shape.function()));
         target.safeToRepeat(shape.safeToRepeat());
+        if (settings.transfers()) {
+            target.withTransfers();
+        }
         if (!shape.mayBook()) {
             target.withoutBookings();
         }

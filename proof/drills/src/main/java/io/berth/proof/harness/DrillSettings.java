@@ -16,6 +16,7 @@ import java.nio.file.Path;
  * @param judgesTimes whether a time above its bound fails a drill; not on a machine that does other
  *     work besides: there times are measured only.
  * @param perSandbox calls that a sandbox of each function takes at once.
+ * @param transfers whether some calls of its loads go in chunks both ways.
  */
 public record DrillSettings(
         String failoverProfile,
@@ -26,10 +27,11 @@ public record DrillSettings(
         int rounds,
         Path keep,
         boolean judgesTimes,
-        int perSandbox) {
+        int perSandbox,
+        boolean transfers) {
     /** Three nodes and three workers with the default timings, 200 invocations a second. */
     public static DrillSettings defaults() {
-        return new DrillSettings("default", 200, 1, 3, 3, 5, null, true, 1);
+        return new DrillSettings("default", 200, 1, 3, 3, 5, null, true, 1, false);
     }
 
     /** The same with another rate. */
@@ -43,7 +45,8 @@ public record DrillSettings(
                 rounds,
                 keep,
                 judgesTimes,
-                perSandbox);
+                perSandbox,
+                transfers);
     }
 
     /** The same with another number of workers. */
@@ -57,7 +60,8 @@ public record DrillSettings(
                 rounds,
                 keep,
                 judgesTimes,
-                perSandbox);
+                perSandbox,
+                transfers);
     }
 
     /** The same with another number of rounds and another seed. */
@@ -71,7 +75,8 @@ public record DrillSettings(
                 count,
                 keep,
                 judgesTimes,
-                perSandbox);
+                perSandbox,
+                transfers);
     }
 
     /** The same with times measured and not judged. */
@@ -85,6 +90,22 @@ public record DrillSettings(
                 rounds,
                 keep,
                 false,
-                perSandbox);
+                perSandbox,
+                transfers);
+    }
+
+    /** The same with large payloads and streams among the calls. */
+    public DrillSettings withTransfers() {
+        return new DrillSettings(
+                failoverProfile,
+                ratePerSecond,
+                seed,
+                nodes,
+                workers,
+                rounds,
+                keep,
+                judgesTimes,
+                perSandbox,
+                true);
     }
 }

@@ -85,13 +85,16 @@ public final class CallRecorder {
                     outcome.token(),
                     outcome.end() != ClientEnd.RAN || outcome.result() == null
                             ? 0
-                            : ResultHash.of(
-                                    outcome.result(),
-                                    outcome.resultOffset(),
-                                    outcome.resultLength()),
+                            : hashOf(call, outcome),
                     outcome.functionId(),
                     outcome.run());
         }
+    }
+
+    private static long hashOf(final SyntheticCall call, final CallOutcome outcome) {
+        return call.streamed != null && outcome.reason() == EndReason.NONE
+                ? call.streamed.value()
+                : ResultHash.of(outcome.result(), outcome.resultOffset(), outcome.resultLength());
     }
 
     private static CallEnd endOf(final ClientEnd end) {

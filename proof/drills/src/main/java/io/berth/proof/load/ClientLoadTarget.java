@@ -13,10 +13,12 @@ import io.berth.client.protocol.Placement;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.InvokeTool;
 import io.berth.worker.history.History;
+import io.berth.worker.history.StreamHash;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
 
 /** Sends a load through the real client, on the thread of the load. */
 public final class ClientLoadTarget implements LoadTarget {
@@ -32,6 +34,7 @@ public final class ClientLoadTarget implements LoadTarget {
     private Consumer<LoadCall> listener;
     private boolean safeToRepeat;
     private boolean mayBook = true;
+    private boolean hasTransfers;
     private int payloadBytes = Long.BYTES;
     private final ArrayDeque<SyntheticCall> ended = new ArrayDeque<>();
     private volatile int damaged;
@@ -115,6 +118,11 @@ public final class ClientLoadTarget implements LoadTarget {
         ended.clear();
     }
 
+    /** Every tenth call is longer than a window each way, and every other of them a stream. */
+    public void withTransfers() {
+        hasTransfers = true;
+    }
+
     /** Completed calls whose result was not what it must be. */
     public int damagedResults() {
         return damaged;
@@ -139,6 +147,7 @@ public final class ClientLoadTarget implements LoadTarget {
                 .deadlineNs(deadlineNs)
                 .safeToRepeat(safeToRepeat)
                 .mayBook(mayBook)
+                .wantsStream(call.streamed != null)
                 .intendedStartNs(intendedStartNs);
         recorder.asked(call, request, client.clientId());
         client.invoke(request, call);
@@ -146,6 +155,15 @@ public final class ClientLoadTarget implements LoadTarget {
 
     /** Large payloads are used again, or the generator would do little but collect garbage. */
     private SyntheticCall newCall(final int index, final long runNs) {
+        if (hasTransfers && index % 10 == 0) {
+            final SyntheticCall large =
+                    new SyntheticCall(
+                            index, runNs,
+                            300_000); // A stream that has begun is not repeated, which drills
+            // expect of what is safe to.
+            large.streamed = index % 20 == 0 && !safeToRepeat ? new StreamHash() : null;
+            return large;
+        }
         final SyntheticCall free = ended.poll();
         if (free == null) {
             return new SyntheticCall(index, runNs, payloadBytes);
@@ -173,6 +191,15 @@ public final class ClientLoadTarget implements LoadTarget {
         @Override
         public void onCallEnded(final CallOutcome outcome) {
             onOutcome(outcome);
+        }
+
+        @Override
+        public void onResultPart(
+                final PayloadSource call,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
+            ((SyntheticCall) call).streamed.add(buffer, offset, length);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.berth.proof.load;
 
 import io.berth.client.PayloadSource;
+import io.berth.worker.history.StreamHash;
 import io.berth.worker.sandbox.SyntheticPayload;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
@@ -26,6 +27,9 @@ public final class SyntheticCall implements PayloadSource {
 
     /** Number of that run under a booking, else 0. */
     long recordedRun;
+
+    /** Of what has come of its result; null: it wants no stream. */
+    StreamHash streamed;
 
     /**
      * @param index number of the call in its load.
@@ -70,6 +74,9 @@ public final class SyntheticCall implements PayloadSource {
     boolean isAnsweredBy(final DirectBuffer result, final int offset, final int length) {
         if (!echoes()) {
             return true;
+        }
+        if (streamed != null) {
+            return streamed.value() == new StreamHash().add(payload.byteArray()).value();
         }
         if (result == null || length != payload.capacity()) {
             return false;

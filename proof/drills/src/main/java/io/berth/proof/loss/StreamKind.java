@@ -1,6 +1,7 @@
 package io.berth.proof.loss;
 
 import io.berth.client.transport.PayloadChannels;
+import io.berth.client.transport.StreamPair;
 import io.berth.wire.SessionCredentials;
 
 /** The streams that Berth speaks over, told apart by their stream ids. */
@@ -32,6 +33,9 @@ public enum StreamKind {
             if (kind.streamId == streamId) {
                 return kind;
             }
+        }
+        if (streamId == StreamPair.BULK.toWorker || streamId == StreamPair.BULK.toClient) {
+            return streamId == StreamPair.BULK.toWorker ? PAYLOAD : RESULT;
         }
         return streamId >= SessionCredentials.FIRST_ANSWER_STREAM ? EGRESS : null;
     }

@@ -1,0 +1,2 @@
+/** Measures large payloads: how fast they go, and what they cost small calls. */
+package io.berth.proof.transfer;
