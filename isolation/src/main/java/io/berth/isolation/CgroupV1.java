@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 final class CgroupV1 extends Cgroup {
     static final List<String> CONTROLLERS = List.of("memory", "pids", "cpu", "freezer");
 
-    /** All guests together weigh half as much as each thread of the worker. */
-    private static final int SHARES_OF_GUESTS = 512;
+    /** A group's weight is spread over the processors: on each, half that of a worker's thread. */
+    static final int SHARES_OF_GUESTS = 512 * Runtime.getRuntime().availableProcessors();
 
     private final Map<String, Path> byController;
 

@@ -147,7 +147,7 @@ class CgroupsTest {
         host.find().createForGuests("all", 10).create("1").limitMemory(256 << 20);
 
         assertEquals(
-                List.of("268435456", "1024", "512", "256"),
+                List.of("268435456", "1024", "" + CgroupV1.SHARES_OF_GUESTS, "256"),
                 get(
                         "",
                         "memory/all/1/memory.limit_in_bytes pids/all/1/pids.max cpu,cpuacct/all/cpu.shares cpu,cpuacct/all/1/cpu.shares"));
