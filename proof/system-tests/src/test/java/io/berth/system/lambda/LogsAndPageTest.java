@@ -1,0 +1,247 @@
+package io.berth.system.lambda;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.berth.front.FrontEndSettings;
+import io.berth.front.access.AccessKeys;
+import io.berth.ops.BerthCommand;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.cluster.Signal;
+import io.berth.proof.harness.FunctionJar;
+import io.berth.proof.harness.Harness;
+import io.berth.wire.Identity;
+import io.berth.worker.function.FunctionHandler;
+import io.berth.worker.function.InvocationContext;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What people see of one cell, by {@code berth logs} and in a browser. Later tests kill. */
+@Tag("long")
+@Timeout(400)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class LogsAndPageTest {
+    private static final Path FILES = Path.of("src/test/resources/page").toAbsolutePath();
+
+    @TempDir static Path home;
+    private static LambdaCell cell;
+    private static List<String> tickets;
+    private static String firstCall;
+
+    public static final class Printing implements FunctionHandler {
+        @Override
+        public byte[] handle(final byte[] payload, final InvocationContext context) {
+            System.err.println(new String(payload, UTF_8));
+            return new byte[0];
+        }
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        final AccessKeys keys = AccessKeys.loadOrMake(home.resolve("access.keys"));
+        final Instant until = Instant.now().plusSeconds(3_600);
+        tickets = List.of(keys.add("default").ticket(until), keys.add("shop").ticket(until));
+        cell =
+                new LambdaCell(
+                        new LocalClusterContext()
+                                .nodes(3)
+                                .workers(2)
+                                .workerLabel(0, "left")
+                                .workerLabel(1, "right")
+                                .frontEnds(1)
+                                .frontEndProperty("berth.front.at.limit", "wait")
+                                .frontEndProperty(
+                                        FrontEndSettings.ACCESS_KEYS, keys.file().toString()));
+        admit("front-end", "owner", "default,shop");
+        final String code = FunctionJar.write(home.resolve("printing.jar"), Printing.class);
+        berth(
+                0,
+                "functions create hidden --tenant shop --label left --provisioned 1 --handler",
+                code);
+        berth(0, "functions publish hidden --tenant shop --alias live");
+        berth(0, "functions set hidden --tenant shop --label right");
+        firstCall = print("hidden:live", "first").split("berth explain ")[1].strip();
+        print("hidden", "\033[31msecond\033[0m\007");
+    }
+
+    @AfterAll
+    static void end() {
+        CloseHelper.close(cell);
+    }
+
+    @Test
+    @Order(1)
+    void shouldShowTheLinesOfAllWorkersAndVersions() {
+        cell.await(
+                "both workers answer",
+                () -> run(new ByteArrayOutputStream(), "logs shop/hidden") == 0);
+
+        assertLinesMatch(
+                Stream.of(
+                        "\\S+Z worker-0 hidden:1 \\S+ first",
+                        "\\S+Z worker-1 hidden \\S+ second\\?"),
+                berth(0, "logs hidden --tenant shop --since 1h").lines());
+        for (final String first : List.of(":1", ":live", " --invocation " + firstCall)) {
+            assertEquals("first\n", berth(0, "logs --text shop/hidden" + first));
+        }
+        for (final String second : List.of(":$LATEST", " -n 1")) {
+            assertEquals("second?\n", berth(0, "logs --text shop/hidden" + second));
+        }
+        assertSaid("no worker has such lines", berth(0, "logs shop/hidden --since 1ms"));
+        assertSaid("no function default/hidden", berth(1, "logs hidden"));
+        assertSaid("no function shop/hidden:2", berth(1, "logs shop/hidden:2"));
+        assertSaid("--lines is 0 to 10000", berth(2, "logs hidden -n 10001"));
+    }
+
+    @Test
+    @Order(2)
+    void shouldShowLogsToOwnersOfTheTenantAlone() {
+        final String needed = "this needs the key of an owner of tenant shop";
+        assertSaid("first", berth(0, "logs shop/hidden --key", admit("a", "owner", "shop")));
+        assertSaid(needed, berth(1, "logs shop/hidden --key", admit("b", "caller", "shop")));
+        assertSaid(needed, berth(1, "logs shop/none --key", admit("c", "owner", "default")));
+    }
+
+    @Test
+    @Order(3)
+    void shouldServeAVisitorInABrowser() throws Exception {
+        assumeTrue(
+                Files.exists(Path.of("../../node_modules/playwright-core")),
+                "playwright-core is missing: npm ci");
+        program("python3");
+        berth(
+                0,
+                "functions create talk --reserved 2 --timeout 60s --code",
+                FILES.resolve("talk.py").toString());
+        berth(0, "functions publish talk --alias live");
+        berth(0, "functions create off --reserved 0");
+        berth(0, "functions create", "<img src=x>");
+        final int leader = cell.cluster().awaitLeader(Harness.LIMIT);
+        final ProcessBuilder visitor =
+                new ProcessBuilder(
+                        program("node"),
+                        FILES.resolve("visit.mjs").toString(),
+                        program("chromium"),
+                        cell.url(0),
+                        tickets.get(0),
+                        tickets.get(1),
+                        Long.toString(cell.cluster().node(leader).identity().orElseThrow().pid()),
+                        "target/page");
+        visitor.environment().keySet().retainAll(List.of("PATH"));
+        visitor.environment().put("HOME", home.toString());
+        final Path said = home.resolve("said");
+        final Process visit =
+                visitor.redirectErrorStream(true).redirectOutput(said.toFile()).start();
+        try {
+            assertEquals(0, visit.waitFor(), Files.readString(said));
+        } finally {
+            visit.descendants().forEach(ProcessHandle::destroyForcibly);
+            visit.destroyForcibly();
+        }
+        cell.startAgain(leader);
+        cell.awaitCaughtUp(leader);
+    }
+
+    @Test
+    @Order(4)
+    void shouldFollowWhileANodeDiesAndNameAWorkerThatIsSilent() throws InterruptedException {
+        final ByteArrayOutputStream followed = new ByteArrayOutputStream();
+        final Thread follower = new Thread(() -> run(followed, "logs shop/hidden --follow --text"));
+        follower.start();
+        try {
+            cell.await("the old lines", () -> followed.toString(UTF_8).contains("second"));
+            cell.strike(Signal.KILL, cell.cluster().node(0));
+            print("hidden", "third");
+            cell.await("the new line", () -> followed.toString(UTF_8).contains("third"));
+
+            final LocalProcess silent = cell.cluster().worker(0);
+            cell.strike(Signal.STOP, silent);
+            assertLinesMatch(
+                    Stream.of(
+                            "second?",
+                            "third",
+                            "berth: worker worker-0 did not answer: .*",
+                            "berth: lines may be missing.*"),
+                    berth(1, "logs shop/hidden --text").lines());
+            cell.strike(Signal.KILL, silent);
+        } finally {
+            follower.interrupt();
+            follower.join();
+        }
+        assertEquals(
+                List.of("first", "second?", "third"),
+                followed.toString(UTF_8)
+                        .lines()
+                        .filter(line -> !line.startsWith("berth: "))
+                        .sorted()
+                        .toList());
+    }
+
+    /** The test is skipped where it is missing. */
+    private static String program(final String name) {
+        final Optional<Path> found =
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .map(directory -> Path.of(directory, name))
+                        .filter(Files::isExecutable)
+                        .findFirst();
+        assumeTrue(found.isPresent(), name + " is missing");
+        return found.get().toString();
+    }
+
+    /** Returns the file of the key. */
+    private static String admit(final String name, final String role, final String tenants) {
+        final Path file = cell.cluster().directory().resolve("keys/" + name + ".key");
+        berth(
+                0,
+                "keys add %s %s --role %s --tenants %s"
+                        .formatted(name, Identity.loadOrMake(file).publicKey(), role, tenants));
+        cell.cluster().ids().forEach(cell::awaitCaughtUp);
+        return file.toString();
+    }
+
+    private static String print(final String function, final String text) {
+        return berth(0, "invoke " + function + " --tenant shop --deadline 60s --payload", text);
+    }
+
+    private static void assertSaid(final String expected, final String said) {
+        assertTrue(said.contains(expected), said);
+    }
+
+    private static String berth(final int code, final String line, final String... more) {
+        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+        assertEquals(code, run(said, line, more), () -> line + ": " + said);
+        return said.toString(UTF_8);
+    }
+
+    private static int run(
+            final ByteArrayOutputStream said, final String line, final String... more) {
+        final PrintStream stream = new PrintStream(said, true, UTF_8);
+        final String[] where = {"--ingress", cell.cluster().ingress(), "--connect-timeout", "60s"};
+        return BerthCommand.execute(
+                stream,
+                stream,
+                Stream.of(line.split(" "), more, where).flatMap(Stream::of).toArray(String[]::new));
+    }
+}

@@ -1,0 +1,215 @@
+// A visitor of the page, in Chromium. LogsAndPageTest has set the cell up.
+
+import assert from "node:assert/strict";
+import axe from "axe-core";
+import { chromium } from "playwright-core";
+
+const [executablePath, url, ticket, otherTicket, leaderPid, screenshots] = process.argv.slice(2);
+const MARKUP = "<img src=x>";
+
+const browser = await chromium.launch({
+  executablePath,
+  args: [
+    "--disable-gpu",
+    "--disable-quic",
+    "--no-proxy-server",
+    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+  ],
+});
+const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+page.setDefaultTimeout(60_000);
+
+/** @type {string[]} */
+const faults = [];
+page.on("pageerror", (error) => faults.push(String(error.stack)));
+page.on("request", (request) => request.url().startsWith(url) || faults.push(request.url()));
+
+/**
+ * @param {string} selector
+ * @param {string | RegExp} hasText
+ */
+function see(selector, hasText) {
+  return page.locator(selector, { hasText }).first().waitFor();
+}
+
+/** @param {string} name */
+async function choose(name) {
+  await page.getByRole("link", { name, exact: true }).click();
+  await see("#function-name", name);
+}
+
+/** @param {string} payload */
+async function call(payload) {
+  await page.fill("#payload", payload);
+  await page.click("#send");
+}
+
+async function seesOnlyTheOwnTenant() {
+  await page.goto(url);
+  await see("#problems", "berth front-end link");
+  assert.equal(await page.isVisible("#cell"), false);
+
+  await page.goto(`${url}/#ticket=${otherTicket}`);
+  await see("#workers", "hidden");
+  await page.goto(`${url}/#ticket=${ticket}`);
+  await see("#tenant", "Tenant default");
+  assert.doesNotMatch(page.url(), /ticket/);
+  assert.deepEqual(await page.locator("#functions a").allTextContents(), [MARKUP, "off", "talk"]);
+
+  const headers = { Authorization: `Bearer ${ticket}` };
+  const overview = await (await fetch(`${url}/page/overview?tenant=shop`, { headers })).text();
+  assert.match(overview, /talk/);
+  assert.doesNotMatch(overview, /hidden|shop/);
+  const body = JSON.stringify({ tenant: "shop", function: "hidden", call: "", cursor: {} });
+  const answers = await Promise.all([
+    fetch(`${url}/page/logs`, { method: "POST", body, headers }),
+    fetch(`${url}/page/logs`, { method: "POST", body }),
+    fetch(`${url}/page/logs`, { method: "POST", body: "{}", headers }),
+    fetch(`${url}/page/PageFiles.class`),
+    fetch(`${url}/page/..%2Fpage%2Fmain.js`),
+  ]);
+  assert.deepEqual(
+    answers.map((answer) => answer.status),
+    [404, 403, 400, 404, 404],
+  );
+}
+
+async function callsAndReadsLogs() {
+  await choose("off");
+  await see("tr[data-key=off]", "switched off");
+  await call("{}");
+  await see("#outcome", "HTTP 429");
+
+  await choose("talk");
+  await call("{no json");
+  await see("#outcome", "HTTP 400");
+  await call('{"fail": "on purpose"}');
+  await see("#outcome", "Function error");
+  await see("#result", "on purpose");
+
+  await page.selectOption("#qualifier", "live");
+  await call(`{"say": "${MARKUP} grüßt", "id": [12345678901234567890]}`);
+  await see("#outcome", /Answered in .* version 1/);
+  assert.equal(
+    await page.textContent("#result").then((text) => text?.split("\n")[3]),
+    "    12345678901234567890",
+  );
+  await see("#tail", `${MARKUP} grüßt`);
+  await see("#log", `${MARKUP} grüßt`);
+  assert.equal(await page.locator("main img").count(), 0);
+
+  await see("#log", "nothing");
+  await page.locator("#log button:enabled", { hasText: "talk:1" }).last().click();
+  await see("#log", "grüßt");
+  assert.doesNotMatch(await page.innerText("#log"), /nothing/);
+}
+
+async function seesLoad() {
+  let isLoading = true;
+  const options = {
+    method: "POST",
+    headers: { Authorization: `Bearer ${ticket}` },
+    body: '{"sleep": 0.05}',
+  };
+  const callers = Array.from({ length: 4 }, async () => {
+    while (isLoading) {
+      await (await fetch(`${url}/2015-03-31/functions/talk/invocations`, options)).text();
+    }
+  });
+  await page.fill("#payload", "half typed");
+  try {
+    await see("tr[data-key=talk] .flight", "2 of 2");
+    await see("tr[data-key=talk] .flag", "at its limit");
+    await see("tr[data-key=talk] .queued", /[12]/);
+    await see("tr[data-key=talk] .calls", /^[1-9]/);
+    await see("tr[data-key=talk] .slow", /^≤ \d/);
+    await see("#tiles", /mean wait [1-9]/);
+    await see("#workers .states", /[12] busy/);
+    assert.equal(await page.inputValue(":focus"), "half typed");
+    await page.click("#pause");
+    await see("#state", "Paused");
+  } finally {
+    isLoading = false;
+    await Promise.all(callers);
+  }
+}
+
+async function canReadItEverywhere() {
+  await page.evaluate(axe.source);
+  for (const [width, colorScheme] of /** @type {const} */ ([
+    [320, "dark"],
+    [1280, "light"],
+  ])) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.emulateMedia({ colorScheme });
+    await page.screenshot({ path: `${screenshots}/${width}.png`, fullPage: true });
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+    const { violations } = await page.evaluate(() => axe.run());
+    assert.deepEqual(
+      violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`),
+      [],
+    );
+  }
+}
+
+async function outlivesLeaderAndConnection() {
+  const leader = (await page.innerText("#leader")).match(/\d+/)?.[0];
+  await page.click("#pause");
+  process.kill(Number(leaderPid), "SIGKILL");
+  await see("#leader", new RegExp(`Node [^${leader}] leads`));
+
+  await page.context().setOffline(true);
+  await see("#state", "As of");
+  await see("#problems", "The front end does not answer.");
+  await page.context().setOffline(false);
+  await see("#state", "Live");
+
+  await page.reload();
+  await see("#function-name", "talk");
+  await page.fill("#filter", " TAL");
+  await see("#function-count", "1 of 3");
+}
+
+/** Counters are made up here: real ones would make this a test of times. */
+async function computesRates() {
+  const seen = await page.evaluate(async (module) => {
+    const rates = new (await import(module)).Rates();
+    const looks = [
+      [1, 0, 1000],
+      [1, 2000, 1100],
+      [1, 4000, 0],
+      [2, 5000, 5000],
+      [2, 15_000, 5010],
+      [2, 16_000, 5010],
+    ];
+    return looks.map(([term, timeMs, runs]) => {
+      const counts = {
+        runs,
+        runNs: 7 * runs,
+        runBuckets: [0.9 * runs, 0.1 * runs, 0],
+        waitNs: 0,
+        cold: 0,
+        refused: 0,
+      };
+      rates.add({ term, timeMs, tenant: { functions: [{ name: "f", counts }] } });
+      const { calls, runNs, p99Bucket } = rates.of("f");
+      return `${calls} ${runNs} ${p99Bucket}`;
+    });
+  }, `${url}/page/rates.js`);
+  assert.deepEqual(seen, ["NaN NaN -1", "50 7 1", "25 7 1", "NaN NaN -1", "1 7 1", "0 NaN -1"]);
+}
+
+try {
+  await seesOnlyTheOwnTenant();
+  await callsAndReadsLogs();
+  await seesLoad();
+  await canReadItEverywhere();
+  await outlivesLeaderAndConnection();
+  await computesRates();
+  assert.deepEqual(faults, []);
+} catch (failure) {
+  console.error(faults, await page.innerText("body"));
+  throw failure;
+} finally {
+  await browser.close();
+}
