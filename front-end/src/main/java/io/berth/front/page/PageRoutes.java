@@ -92,7 +92,7 @@ public final class PageRoutes {
                             "The cell does not know this front end as an owner of your tenant.");
         } catch (final IOException ex) {
             throw LambdaError.service(
-                    "The cell has no leader, or this front end can't reach it over TCP.");
+                    "The cell does not answer: it has no leader, is too busy, or can't be reached over TCP.");
         }
     }
 

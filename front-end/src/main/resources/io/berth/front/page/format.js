@@ -18,9 +18,9 @@ export function duration(ns) {
     return NOT_KNOWN;
   }
   if (ns > 0 && ns < 1e5) {
-    return `${number(ns / 1e3)} µs`;
+    return `${number(ns / 1e3)}\u00a0µs`;
   }
-  return ns < 1e9 ? `${number(ns / 1e6)} ms` : `${number(ns / 1e9)} s`;
+  return ns < 1e9 ? `${number(ns / 1e6)}\u00a0ms` : `${number(ns / 1e9)}\u00a0s`;
 }
 
 /**

@@ -29,6 +29,7 @@ export function showFunctions(tenant, rates, chosen) {
   find("#function-table").hidden = shown.length === 0;
   showRows(find("#functions"), "#function-row", byName(shown), (row, one) => {
     const rate = rates.of(one.name);
+    row.classList.toggle("resting", !(rate.calls || rate.refused || one.inFlight || one.queued));
     row.setAttribute("aria-current", String(one.name === chosen));
     find("a", row).setAttribute("href", `#${new URLSearchParams({ function: one.name })}`);
     const cells = {

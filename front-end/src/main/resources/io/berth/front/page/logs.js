@@ -101,7 +101,7 @@ function rowOf(line) {
     day !== new Date().toDateString() && day,
     line.function,
     line.worker,
-    line.requestId,
+    line.requestId.replace(/^(\w{8})-.*/, "$1"),
   ]
     .filter(Boolean)
     .join(" · ");
@@ -109,16 +109,16 @@ function rowOf(line) {
     withoutColours(line.text.slice(0, MOST_CHARS)) + (line.text.length > MOST_CHARS ? "…" : "");
   fill({ button: source, time: TIME.format(line.timeMs), span: text }, row);
   const button = find("button", row);
-  if (source === lastSource) {
+  if (source + line.requestId === lastSource) {
     button.remove();
   } else if (line.requestId) {
-    button.title = "Show only this call";
+    button.title = `Show only call ${line.requestId}`;
     button.tabIndex = -1; // hundreds of stops; the field above does the same
     button.addEventListener("click", () => openLogs(query.function, line.requestId));
   } else {
     button.setAttribute("disabled", "");
   }
-  lastSource = source;
+  lastSource = source + line.requestId;
   return row;
 }
 

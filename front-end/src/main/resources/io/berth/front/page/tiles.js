@@ -23,7 +23,7 @@ const histories = new WeakMap();
  */
 export function showTiles(tenant, rates) {
   const all = rates.of();
-  const limit = `limit ${number(tenant.limit)} · ${number(tenant.reserved)} reserved`;
+  const limit = `limit ${number(tenant.limit)} · ${number(tenant.reserved)}\u00a0reserved`;
   const tiles = {
     "Calls a second": {
       value: all.calls,
@@ -33,7 +33,7 @@ export function showTiles(tenant, rates) {
     "Mean run time": {
       value: all.runNs,
       format: duration,
-      detail: all.p99Bucket < 0 ? "no runs" : `99 % ${bound(all.p99Bucket, tenant.boundsNs)}`,
+      detail: all.p99Bucket < 0 ? "no runs" : `p99 ${bound(all.p99Bucket, tenant.boundsNs)}`,
     },
     "In flight": { value: tenant.inFlight, format: number, detail: tenant.limit < 0 ? "" : limit },
     Queued: { value: tenant.queued, format: number, detail: `mean wait ${duration(all.waitNs)}` },
