@@ -157,6 +157,33 @@ class CallJournalTest {
     }
 
     @Test
+    void shouldShowATenantWhatItUsesFirstAndNothingOfOthers() {
+        journal.leads(true);
+        for (int i = 0; i < 300; i++) {
+            cell.function("g" + i);
+        }
+        complete(cold(cell.function("used"), Cell.MAY_WAIT));
+
+        final TenantOverview own = journal.tenant("acme").overview();
+        assertEquals(List.of(302, 256), List.of(own.functionCount(), own.functions().size()));
+        final TenantOverview.Counts counts = own.functions().get(0).counts();
+        assertEquals(
+                List.of(1L, 10 * Cell.MS, 1L, 30 * Cell.MS, 1L),
+                List.of(
+                        counts.runs(),
+                        counts.runNs(),
+                        counts.runBuckets()[6],
+                        counts.waitNs(),
+                        counts.cold()));
+        assertEquals(Map.of("used", 1), own.workers().get(0).functions());
+
+        final TenantOverview other = journal.tenant("other").overview();
+        assertEquals(List.of(), other.functions());
+        assertEquals(Map.of(), other.workers().get(0).sandboxes());
+        assertEquals(0, other.workers().get(0).usedMb());
+    }
+
+    @Test
     void shouldAnswerBeforeTheCellHasSettings() {
         final CallJournal empty = new PlacementStateMachine(cell.out.asOutput()).keepJournal();
         assertEquals(List.of(), empty.ofInvocation(-1));

@@ -82,9 +82,12 @@ public final class LogSearch {
                 || query.afterMs() == 0 && line.timeMs() > logs.clock().nowMs();
     }
 
+    /** The page shows a request id up to its first dash, so that will do. */
     private boolean isOfCall(final LogLine line) {
-        return query.call().isEmpty()
-                || query.call().equals(line.invocationId())
-                || query.call().equalsIgnoreCase(line.requestId());
+        final String call = query.call();
+        return call.isEmpty()
+                || call.equals(line.invocationId())
+                || (line.requestId() + '-')
+                        .regionMatches(true, 0, call + '-', 0, call.length() + 1);
     }
 }

@@ -68,6 +68,8 @@ class FunctionLogsTest {
                 Files.readString(directory.resolve("f-1.log")));
         assertEquals(List.of("one", "two"), texts(find("11", 0, 10)));
         assertEquals(List.of("one", "two"), texts(find("REQ-A", 0, 10)));
+        assertEquals(List.of("one", "two"), texts(find("req", 0, 10)));
+        assertEquals(List.of(), texts(find("re", 0, 10)));
     }
 
     @Test
