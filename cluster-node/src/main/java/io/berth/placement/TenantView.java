@@ -11,20 +11,22 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.TenantTable;
+import io.berth.placement.state.VersionIndex;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
+import org.agrona.collections.IntArrayList;
 
 /** Copies what is one tenant's out of the state. Holds until the next entry. */
 public final class TenantView {
@@ -75,20 +77,26 @@ public final class TenantView {
 
     private Optional<FunctionIds> ids(final int base, final IntPredicate isWanted) {
         final Map<Integer, Long> ids = new TreeMap<>();
-        withVersions(base)
-                .forEach(one -> ids.put(state.versions.number(one), state.functionId(one)));
-        ids.keySet().removeIf(number -> !isWanted.test(number));
+        for (int one = base; one != NONE; one = state.versions.nextLive(one)) {
+            if (isWanted.test(state.versions.number(one))) {
+                ids.put(state.versions.number(one), state.functionId(one));
+            }
+        }
         return Optional.of(new FunctionIds(functions.get(base, FunctionTable.NAME), ids));
     }
 
     /** Takes time in proportion to the functions and sandboxes of the cell. */
     public TenantOverview overview() {
-        final int[] own =
-                rows(functions)
-                        .filter(one -> isOwn(one) && !functions.isVersion(one))
-                        .filter(one -> functions.get(one, FunctionTable.DELETED) == 0)
-                        .toArray();
-        final int[] workers = rows(state.workers).toArray();
+        final IntArrayList own =
+                rows(
+                        functions,
+                        one ->
+                                isOwn(one)
+                                        && !functions.isVersion(one)
+                                        && functions.get(one, FunctionTable.DELETED) == 0);
+        final IntArrayList workers = rows(state.workers, any -> true);
+        final long[] boundsNs = new long[Latency.BUCKETS - 1];
+        Arrays.setAll(boundsNs, Latency::boundNs);
         final TenantTable table = state.tenants;
         final boolean isKnown = tenant != NONE;
         return new TenantOverview(
@@ -97,22 +105,36 @@ public final class TenantView {
                 isKnown ? table.get(tenant, TenantTable.CONCURRENCY_LIMIT) : -1,
                 isKnown ? table.get(tenant, TenantTable.RESERVED) : 0,
                 isKnown ? table.get(tenant, TenantTable.QUEUED) : 0,
-                IntStream.range(0, Latency.BUCKETS - 1).mapToLong(Latency::boundNs).toArray(),
-                own.length,
-                choose(own, one -> !talliesOf(one).isEmpty()).mapToObj(this::function).toList(),
-                workers.length,
-                choose(workers, one -> sandboxesOn(one).findAny().isPresent())
-                        .mapToObj(this::worker)
-                        .toList());
+                boundsNs,
+                own.size(),
+                choose(own, one -> !talliesOf(one).isEmpty(), this::function),
+                workers.size(),
+                choose(workers, one -> !sandboxesOn(one).isEmpty(), this::worker));
     }
 
-    private static IntStream choose(final int[] rows, final IntPredicate comesFirst) {
-        return IntStream.concat(IntStream.of(rows).filter(comesFirst), IntStream.of(rows))
-                .distinct()
-                .limit(MOST_ROWS);
+    private static <T> List<T> choose(
+            final IntArrayList rows, final IntPredicate comesFirst, final IntFunction<T> copy) {
+        final List<T> chosen = new ArrayList<>();
+        for (final boolean isFirst : List.of(true, false)) {
+            for (int i = 0; i < rows.size() && chosen.size() < MOST_ROWS; i++) {
+                if (comesFirst.test(rows.getInt(i)) == isFirst) {
+                    chosen.add(copy.apply(rows.getInt(i)));
+                }
+            }
+        }
+        return chosen;
     }
 
     private TenantOverview.Function function(final int base) {
+        final VersionIndex index = state.versions;
+        final List<Integer> versions = new ArrayList<>();
+        for (int one = index.nextLive(base); one != NONE; one = index.nextLive(one)) {
+            versions.add(index.number(one));
+        }
+        final List<Qualifier> aliases = new ArrayList<>();
+        for (int one = index.aliasesOf.first(base); one != NONE; one = index.aliasesOf.next(one)) {
+            aliases.add(core.aliases.describe(one));
+        }
         return new TenantOverview.Function(
                 functions.get(base, FunctionTable.NAME),
                 SandboxKind.get((short) functions.get(base, FunctionTable.KIND)),
@@ -128,21 +150,27 @@ public final class TenantView {
                 sum(base, FunctionTable.QUEUED),
                 sum(base, FunctionTable.SANDBOXES),
                 sum(base, FunctionTable.FAILED_STARTS),
-                withVersions(base).skip(1).mapToObj(state.versions::number).toList(),
-                items(state.versions.aliasesOf, base).mapToObj(core.aliases::describe).toList(),
+                versions,
+                aliases,
                 counts(talliesOf(base)));
     }
 
     private static TenantOverview.Counts counts(final List<Tally> all) {
         final long[] buckets = new long[Latency.BUCKETS];
-        all.forEach(tally -> Arrays.setAll(buckets, i -> buckets[i] + tally.runBuckets[i]));
-        return new TenantOverview.Counts(
-                all.stream().mapToLong(tally -> tally.runs).sum(),
-                all.stream().mapToLong(tally -> tally.runNs).sum(),
-                buckets,
-                all.stream().mapToLong(tally -> tally.waitNs).sum(),
-                all.stream().mapToLong(tally -> tally.cold).sum(),
-                all.stream().mapToLong(tally -> tally.refused).sum());
+        long runs = 0;
+        long runNs = 0;
+        long waitNs = 0;
+        long cold = 0;
+        long refused = 0;
+        for (final Tally tally : all) {
+            Arrays.setAll(buckets, i -> buckets[i] + tally.runBuckets[i]);
+            runs += tally.runs;
+            runNs += tally.runNs;
+            waitNs += tally.waitNs;
+            cold += tally.cold;
+            refused += tally.refused;
+        }
+        return new TenantOverview.Counts(runs, runNs, buckets, waitNs, cold, refused);
     }
 
     private TenantOverview.Worker worker(final int worker) {
@@ -150,7 +178,7 @@ public final class TenantView {
         final Map<SandboxState, Integer> byState = new TreeMap<>();
         final Map<String, Integer> byName = new TreeMap<>();
         int usedMb = 0;
-        for (final int sandbox : sandboxesOn(worker).toArray()) {
+        for (final int sandbox : sandboxesOn(worker).toIntArray()) {
             usedMb += sandboxes.get(sandbox, SandboxTable.MEMORY_MB);
             byState.merge(
                     SandboxState.get((short) sandboxes.get(sandbox, SandboxTable.STATE)),
@@ -174,9 +202,15 @@ public final class TenantView {
                 byName);
     }
 
-    private IntStream sandboxesOn(final int worker) {
-        return items(state.workerSandboxes, worker)
-                .filter(sandbox -> isOwn(state.sandboxes.get(sandbox, SandboxTable.FUNCTION)));
+    private IntArrayList sandboxesOn(final int worker) {
+        final IndexList all = state.workerSandboxes;
+        final IntArrayList own = new IntArrayList();
+        for (int one = all.first(worker); one != NONE; one = all.next(one)) {
+            if (isOwn(state.sandboxes.get(one, SandboxTable.FUNCTION))) {
+                own.addInt(one);
+            }
+        }
+        return own;
     }
 
     private boolean isOwn(final int function) {
@@ -185,25 +219,31 @@ public final class TenantView {
     }
 
     private List<Tally> talliesOf(final int base) {
-        return withVersions(base)
-                .mapToObj(one -> tallies.find(state.functionId(one)))
-                .filter(Objects::nonNull)
-                .toList();
+        final List<Tally> found = new ArrayList<>();
+        for (int one = base; one != NONE; one = state.versions.nextLive(one)) {
+            final Tally tally = tallies.find(state.functionId(one));
+            if (tally != null) {
+                found.add(tally);
+            }
+        }
+        return found;
     }
 
     private int sum(final int base, final IntColumn column) {
-        return withVersions(base).map(one -> functions.get(one, column)).sum();
+        int sum = 0;
+        for (int one = base; one != NONE; one = state.versions.nextLive(one)) {
+            sum += functions.get(one, column);
+        }
+        return sum;
     }
 
-    private IntStream withVersions(final int base) {
-        return IntStream.iterate(base, one -> one != NONE, state.versions::nextLive);
-    }
-
-    private static IntStream items(final IndexList list, final int owner) {
-        return IntStream.iterate(list.first(owner), one -> one != NONE, list::next);
-    }
-
-    private static IntStream rows(final RecordTable table) {
-        return IntStream.range(0, table.highWater()).filter(table::isLive);
+    private static IntArrayList rows(final RecordTable table, final IntPredicate isWanted) {
+        final IntArrayList rows = new IntArrayList();
+        for (int row = 0; row < table.highWater(); row++) {
+            if (table.isLive(row) && isWanted.test(row)) {
+                rows.addInt(row);
+            }
+        }
+        return rows;
     }
 }
