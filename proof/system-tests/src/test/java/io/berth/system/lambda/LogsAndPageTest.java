@@ -133,7 +133,7 @@ class LogsAndPageTest {
         program("python3");
         berth(
                 0,
-                "functions create talk --reserved 2 --timeout 60s --code",
+                "functions create talk --reserved 2 --bookings off --timeout 60s --code",
                 FILES.resolve("talk.py").toString());
         berth(0, "functions publish talk --alias live");
         berth(0, "functions create off --reserved 0");
