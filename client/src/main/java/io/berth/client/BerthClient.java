@@ -60,6 +60,7 @@ public final class BerthClient implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closing;
     private volatile boolean ready;
+    private volatile boolean settled;
 
     private BerthClient(final InvokeClientContext context) {
         errorHandler = context.errorHandler();
@@ -196,6 +197,11 @@ public final class BerthClient implements AutoCloseable {
         return ready;
     }
 
+    /** Whether it is ready, and no silence of the balancer has it seek another session. */
+    public boolean isAnswered() {
+        return ready && settled;
+    }
+
     /** Whether it takes no more calls: it was closed, or has failed and told the error handler. */
     public boolean isClosed() {
         return closing;
@@ -232,6 +238,9 @@ public final class BerthClient implements AutoCloseable {
                 clearInterrupt();
                 work += client.doWork();
                 ready = client.isReady();
+                if (settled != client.isSettled()) {
+                    settled = !settled;
+                }
                 client.idle(work, Long.MAX_VALUE);
             }
         } catch (final RuntimeException ex) {

@@ -279,6 +279,10 @@ public final class InvokeClient implements AutoCloseable {
         return protocol.isReady();
     }
 
+    boolean isSettled() {
+        return link.isSettled();
+    }
+
     public boolean isClosed() {
         return closed;
     }

@@ -38,6 +38,8 @@ public final class BerthFrontEnd {
         final ProcessLog log = new ProcessLog(System.err, "berth front end");
         // It takes a stack trace for every 128th buffer.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
+        // Else it looks for a network card to name its channels by, and warns where there is none.
+        System.getProperties().putIfAbsent("io.netty.machineId", "02:00:00:00:00:00");
         try {
             exitCode = run(FrontEndSettings.load(Path.of(args[0]), log), log);
         } catch (final ConfigurationException problem) {

@@ -102,18 +102,16 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     @Override
     public String whyNotReady() {
-        return cell.calls().isReady()
+        return cell.calls().isAnswered()
                 ? null
-                : "no session with the cell: it has no leader, or does not know this front end's key";
+                : "the cell does not answer: it is out of reach, has no leader, or does not know this front end's key";
     }
 
     @Override
     public void collect(final Samples samples) {
         server.collect(samples);
         samples.add(
-                "berth_front_ready",
-                "Whether it has a session with the cell",
-                whyNotReady() == null ? 1 : 0);
+                "berth_front_ready", "Whether the cell answers it", whyNotReady() == null ? 1 : 0);
     }
 
     /**

@@ -28,6 +28,8 @@ public final class CellClients implements AutoCloseable {
     private final ReentrantLock asking = new ReentrantLock(true);
     private AdminClient admin;
     private long askedNs;
+    private String lastError;
+    private long lastErrorNs;
 
     /** Begins to connect, with the key that {@code KeyFinder} finds. */
     public CellClients(final String ingress, final Consumer<String> log) {
@@ -38,12 +40,22 @@ public final class CellClients implements AutoCloseable {
                                 .ingressEndpoints(ingress)
                                 .settings(ClientSettings.defaults().with(CellClients::configure))
                                 .maxWorkerConnections(MOST_WORKERS)
-                                .errorHandler(error -> log.accept("client of the cell: " + error)));
+                                .errorHandler(error -> tell(error.toString(), log)));
     }
 
     private static void configure(final ClientSettings.Draft settings) {
         settings.slotsWanted = ClientSettings.MAX_SLOTS;
         settings.runsOutlive = true; // their SDKs ask another front end for them
+    }
+
+    /** A cell that is down causes the same error with every attempt to reach it. */
+    private synchronized void tell(final String error, final Consumer<String> log) {
+        if (!error.equals(lastError)
+                || System.nanoTime() - lastErrorNs > TimeUnit.MINUTES.toNanos(1)) {
+            lastError = error;
+            lastErrorNs = System.nanoTime();
+            log.accept("client of the cell: " + error);
+        }
     }
 
     /** Where the nodes are: {@code 0=host:port,1=host:port,…}. */

@@ -51,6 +51,9 @@ public final class Outcomes {
             case CLIENT_QUEUE_FULL -> LambdaError.busy(result.message());
             case NO_LABELLED_WORKER ->
                     new LambdaError(502, "ResourceNotReadyException", result.message());
+            case UNAVAILABLE ->
+                    LambdaError.service(
+                            "The function has not run: the cell has no leader, or is out of reach.");
             default -> LambdaError.service(result.message());
         };
     }

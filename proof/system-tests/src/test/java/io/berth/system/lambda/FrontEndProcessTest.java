@@ -1,0 +1,68 @@
+package io.berth.system.lambda;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.cluster.Signal;
+import io.berth.proof.harness.Harness;
+import io.berth.transport.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.URI;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("long")
+class FrontEndProcessTest {
+    private static final String INVOKE = "/2015-03-31/functions/none/invocations";
+
+    @Test
+    void shouldOutliveASilentCellAKillAndTheLossOfItsPort() throws IOException {
+        try (LambdaCell cell =
+                new LambdaCell(
+                        new LocalClusterContext()
+                                .nodes(1)
+                                .workers(0)
+                                .frontEnds(1)
+                                .frontEndProperty("berth.front.begin.timeout", "2s"))) {
+            cell.cluster().node(0).signal(Signal.STOP);
+            cell.await("a refusal", () -> status(cell, "POST", INVOKE) == 500);
+            cell.await("it not to be ready", () -> status(cell, "GET", "/ready") == 503);
+            assertEquals(200, status(cell, "GET", "/live"));
+            cell.cluster().node(0).signal(Signal.CONT);
+            cell.cluster().frontEnds().awaitReady();
+
+            final LocalProcess process = cell.frontEnd(0);
+            final int port = URI.create(cell.url(0)).getPort();
+            process.signal(Signal.KILL);
+            cell.await("its port to be free", () -> !process.isRunning() && FreePorts.isFree(port));
+            try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                process.start();
+                cell.await("its end", () -> process.exitCode().isPresent());
+                assertEquals(3, process.exitCode().getAsInt(), process::lastLogLine);
+                cell.restartFrontEnds();
+            }
+            cell.await("an answer of the cell", () -> status(cell, "POST", INVOKE) == 404);
+        }
+    }
+
+    private static int status(final LambdaCell cell, final String method, final String path) {
+        try {
+            final HttpURLConnection call =
+                    (HttpURLConnection)
+                            URI.create(cell.url(0) + path).toURL().openConnection(Proxy.NO_PROXY);
+            call.setRequestMethod(method);
+            call.setReadTimeout((int) Harness.LIMIT.toMillis());
+            final int status = call.getResponseCode();
+            call.disconnect();
+            return status;
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+}
