@@ -1,5 +1,7 @@
 package io.berth.repeat;
 
+import io.berth.wire.ResultAttributes;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,5 +61,18 @@ public record Sighting(Kind kind, long workerId, long roster, long memberMs) {
             throw new IOException("a sighting of the unknown kind " + kind);
         }
         return new Sighting(Kind.values()[kind], in.readLong(), in.readLong(), in.readLong());
+    }
+
+    /**
+     * Why a worker has held an attempt back: BARRED, or SILENT if it is too new to know.
+     *
+     * @return null: this is the end of a real run.
+     */
+    public static Sighting ofHeldBack(final ResultAttributes attributes, final byte[] body) {
+        try {
+            return attributes.isHeldBack() ? read(new ByteArrayInputStream(body)) : null;
+        } catch (final IOException malformed) {
+            return null;
+        }
     }
 }

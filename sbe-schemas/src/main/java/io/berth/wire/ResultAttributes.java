@@ -18,6 +18,10 @@ public record ResultAttributes(String contentType, String errorType, byte[] logT
     /** The error type of a result above its limit. */
     public static final String TOO_LARGE = "Function.ResponseSizeTooLarge";
 
+    /** A worker has not let an attempt at a request reach its function. No function can say so. */
+    public static final ResultAttributes HELD_BACK =
+            new ResultAttributes("", "Berth.AttemptHeldBack", new byte[0]);
+
     private static final int LONGEST_TEXT = 256;
     private static final int LONGEST_TAIL = 4_096;
 
@@ -28,6 +32,10 @@ public record ResultAttributes(String contentType, String errorType, byte[] logT
         if (logTail.length > LONGEST_TAIL) {
             logTail = Arrays.copyOfRange(logTail, logTail.length - LONGEST_TAIL, logTail.length);
         }
+    }
+
+    public boolean isHeldBack() {
+        return HELD_BACK.errorType.equals(errorType);
     }
 
     @Override

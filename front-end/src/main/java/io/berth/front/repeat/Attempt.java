@@ -5,7 +5,6 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.front.http.LambdaError;
 import io.berth.front.invoke.Invocation;
-import io.berth.repeat.HeldBack;
 import io.berth.repeat.Look;
 import io.berth.repeat.Sighting;
 import io.berth.repeat.Sighting.Kind;
@@ -91,7 +90,8 @@ final class Attempt<T> {
 
     private void onSent(final T sent) {
         final InvocationResult end = form.endOf(sent);
-        final Sighting heldBack = end == null ? null : HeldBack.in(end.attributes(), end.payload());
+        final Sighting heldBack =
+                end == null ? null : Sighting.ofHeldBack(end.attributes(), end.payload());
         if (heldBack == null) {
             if (end != null && end.end() == ClientEnd.NOT_RUN) {
                 front.refusals.add(request, number);

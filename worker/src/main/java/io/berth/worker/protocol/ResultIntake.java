@@ -1,6 +1,5 @@
 package io.berth.worker.protocol;
 
-import io.berth.repeat.HeldBack;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import java.util.Arrays;
@@ -23,7 +22,7 @@ final class ResultIntake {
     }
 
     void onAttributes(final RunSlot slot, final long token, final ResultAttributes attributes) {
-        if (runs(slot, token) && !HeldBack.isClaimedBy(attributes)) {
+        if (runs(slot, token) && !attributes.isHeldBack()) {
             slot.output.attributes = attributes;
         }
     }

@@ -1,6 +1,5 @@
 package io.berth.worker.protocol;
 
-import io.berth.repeat.HeldBack;
 import io.berth.schemas.payload.OpenRunDecoder;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEnd;
@@ -9,6 +8,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.BookingMark;
+import io.berth.wire.ResultAttributes;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -173,7 +173,7 @@ final class SandboxSupervisor {
         if (refusal == null) {
             registration.observer.onAttempt(slot.runningToken, open.identity(), open.attempt());
         } else {
-            slot.output.attributes = HeldBack.ATTRIBUTES;
+            slot.output.attributes = ResultAttributes.HELD_BACK;
             end(nowNs, slot, false, refusal);
         }
         return refusal == null;

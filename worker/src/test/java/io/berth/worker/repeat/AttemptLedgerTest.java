@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.repeat.HeldBack;
 import io.berth.repeat.Look;
 import io.berth.repeat.PastRun;
 import io.berth.repeat.Sighting;
@@ -99,7 +98,7 @@ class AttemptLedgerTest {
         assertEquals(Kind.SILENT, kind(2));
         assertEquals(
                 new Sighting(Kind.SILENT, WORKER + 1, 7, 0),
-                HeldBack.in(HeldBack.ATTRIBUTES, ledger.admit(2, 2, 1, 6, 0)));
+                Sighting.ofHeldBack(ResultAttributes.HELD_BACK, ledger.admit(2, 2, 1, 6, 0)));
     }
 
     @Test

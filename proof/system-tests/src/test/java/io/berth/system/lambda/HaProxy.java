@@ -27,7 +27,7 @@ final class HaProxy implements AutoCloseable {
             listen berth
               bind 127.0.0.1:%d
               balance roundrobin
-              option httpchk GET /live
+              option httpchk GET /ready
               timeout check 30s
             """;
 
@@ -41,7 +41,7 @@ final class HaProxy implements AutoCloseable {
         final StringBuilder settings = new StringBuilder(SETTINGS.formatted(port));
         for (int i = 0; i < urls.length; i++) {
             settings.append(
-                    "  server front-%d %s check inter 500ms%n"
+                    "  server front-%d %s check inter 1s%n"
                             .formatted(i, URI.create(urls[i]).getAuthority()));
         }
         final Path file = Files.writeString(directory.resolve("haproxy.cfg"), settings);

@@ -13,7 +13,6 @@ import io.berth.front.invoke.Invocation;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.repeat.Lookout;
 import io.berth.front.repeat.OnceInvoker;
-import io.berth.repeat.HeldBack;
 import io.berth.repeat.Look;
 import io.berth.repeat.Search;
 import io.berth.schemas.payload.RunEnd;
@@ -137,7 +136,7 @@ final class RepeatWorld implements Invoker, Lookout {
                                             ClientEnd.RAN,
                                             EndReason.FUNCTION_ERROR,
                                             refusal,
-                                            HeldBack.ATTRIBUTES)));
+                                            ResultAttributes.HELD_BACK)));
             return;
         }
         runs++;
