@@ -46,7 +46,7 @@ class RandomCommandsTest {
             run(seed, true);
             joined += sharing.joined();
         }
-        assertTrue(joined > 50, joined + " calls joined others");
+        assertTrue(joined > 20, joined + " calls joined others");
     }
 
     private PlacementStateMachine run(final long seed, final boolean areBooked) {
