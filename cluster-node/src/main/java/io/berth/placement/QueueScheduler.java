@@ -69,7 +69,8 @@ final class QueueScheduler {
     /** One more waits for the function: nothing new where all was tried in vain before. */
     void arrived(final int function) {
         final boolean isInVain =
-                functions.get(function, FunctionTable.WAITS) == SLOT
+                (functions.get(function, FunctionTable.WAITS) == SLOT
+                                && !(state.level.isAtLeast(2) && core.demand.missing(function) > 0))
                         || (core.capacity.isTried(function)
                                 && functions.get(function, FunctionTable.PAID_STARTS) == 0);
         if (!isInVain || state.openBookings.size() > 0) {

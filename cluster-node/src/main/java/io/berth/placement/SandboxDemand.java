@@ -63,20 +63,26 @@ final class SandboxDemand {
     }
 
     /**
-     * Counts busy sandboxes that are expected free before a start would be done, at most so many;
-     * of those that are booked only the ones that are recalled. Of shared ones, the starts that
-     * recalled slots make needless.
+     * Counts the starts that are needless, at most so many, as slots are expected free before a
+     * start would be done; of booked or shared ones only those that are recalled.
      */
     long expectedFree(final int function, final long most) {
         final int each = functions.perSandbox(function);
-        final long recalled = core.recalls.expected(function, most * each);
+        final long calls = grantableCalls(function);
+        // What comes free also frees a slot of the limit: it serves those beyond the limit first.
+        final long beyond =
+                state.level.isAtLeast(2)
+                        ? functions.get(function, FunctionTable.QUEUED) - calls
+                        : 0;
+        final long expected = Math.max(0, expectedSlots(function, most * each + beyond) - beyond);
+        return sandboxesFor(function, calls) - sandboxesFor(function, calls - expected);
+    }
+
+    private long expectedSlots(final int function, final long most) {
+        final long recalled = core.recalls.expected(function, most);
         soonestFreeNs = recalled == 0 ? Long.MAX_VALUE : state.nowNs() + RECALL_NS;
-        if (each > 1) {
-            final long calls = grantableCalls(function);
-            return sandboxesFor(function, calls) - sandboxesFor(function, calls - recalled);
-        }
         final long averageRunNs = functions.get(function, FunctionTable.AVERAGE_RUN_NS);
-        if (averageRunNs < 0) {
+        if (averageRunNs < 0 || functions.perSandbox(function) > 1) {
             return recalled;
         }
         final long readyNs =

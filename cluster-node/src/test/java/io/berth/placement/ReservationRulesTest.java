@@ -15,6 +15,8 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tenant limit, reservations as cap and floor, the pool that is left, and what is refused. */
 class ReservationRulesTest {
@@ -420,5 +422,22 @@ class ReservationRulesTest {
         assertEquals(2, placed(other));
         complete(placedOf(other));
         assertEquals(3, placed(other));
+    }
+
+    /** Runs take 10 ms and a start some 50, so the busy sandbox is always expected free sooner. */
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 2"})
+    void shouldStartUpToTheLimitWhenMoreWaitThanAreExpectedFree(final int level, final int starts) {
+        final Cell own = Cell.startedAtLevel(level);
+        final long function = own.function(FunctionMaker.named("f").reserved(2).settings());
+        final Cell.Worker only = own.worker("w");
+        final Cell.Client caller = own.client();
+        caller.invoke(0, 1, function, Cell.MAY_WAIT);
+        only.event(WorkerEventKind.COMPLETED, only.startLast(), own.out.last("placed").longArg(5));
+        caller.invoke(1, 1, function, Cell.MAY_WAIT);
+        caller.invoke(2, 1, function, Cell.MAY_WAIT);
+        assertEquals(1, own.out.all("startSandbox").size());
+        caller.invoke(3, 1, function, Cell.MAY_WAIT);
+        assertEquals(starts, own.out.all("startSandbox").size());
     }
 }
