@@ -3,20 +3,29 @@ package io.berth.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationResult;
 import io.berth.client.protocol.EndReason;
 import io.berth.ops.Await;
 import io.berth.ops.BerthCommand;
+import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.ops.cluster.Signal;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.CodeContent;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for versions on a real cell, beside a client that books. */
 @Tag("long")
@@ -30,7 +39,8 @@ class VersionsTest {
     private Fleet fleet;
 
     @Test
-    void shouldShiftCallsBetweenVersionsAndBackOverARestart() {
+    void shouldShiftCallsBetweenVersionsAndBackOverARestart(@TempDir final Path directory)
+            throws IOException {
         try (Fleet started = Fleet.start(new LocalClusterContext().nodes(1).workers(1))) {
             fleet = started;
             berth(0, "create @ --memory 64 --reserved 2", "has version 1");
@@ -58,8 +68,30 @@ class VersionsTest {
             berth(0, "delete @:2", "is deleted");
             berth(0, "delete @:live", "is deleted");
             assertTrue(Await.until(LIMIT, () -> call().reason() == EndReason.UNKNOWN_FUNCTION));
+            refuseTheWayBackToAnOverwrittenJar(directory.resolve("f.jar"));
             fleet.assertSound();
         }
+    }
+
+    private void refuseTheWayBackToAnOverwrittenJar(final Path jar) throws IOException {
+        try (AdminSession operator = fleet.operator()) {
+            for (final String content : List.of("first", "second")) {
+                final String code =
+                        CodeContent.add(
+                                jar + "#Handler", CodeContent.of(Files.writeString(jar, content)));
+                operator.createFunction(
+                        FunctionSettings.defaults(Fleet.TENANT, NAME)
+                                .with(
+                                        s -> {
+                                            s.kind = SandboxKind.HANDLER;
+                                            s.code = code;
+                                        }));
+            }
+        }
+        berth(0, "publish @", "leave that file as it is");
+        berth(1, "rollback @", "was overwritten");
+        Files.writeString(jar, "first");
+        berth(0, "rollback @", "runs what it ran before");
     }
 
     private InvocationResult call() {
