@@ -2,6 +2,7 @@ package io.berth.node;
 
 import io.berth.cluster.ServiceWindow;
 import io.berth.cluster.WorkerContact;
+import io.berth.control.ControlException;
 import io.berth.placement.CallJournal;
 import io.berth.repeat.Look;
 import io.berth.repeat.Search;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 
 /** Takes a look for the attempts at a request to all workers, or to the one that runs it. */
@@ -23,9 +25,11 @@ final class AttemptRoute implements ControlRoute {
     private static final int AT_A_TIME = 64;
 
     private final ServiceWindow service;
+    private final BooleanSupplier isSettled;
 
-    AttemptRoute(final ServiceWindow service) {
+    AttemptRoute(final ServiceWindow service, final BooleanSupplier isSettled) {
         this.service = service;
+        this.isSettled = isSettled;
     }
 
     @Override
@@ -33,6 +37,10 @@ final class AttemptRoute implements ControlRoute {
         final String tenant = request.parameter("tenant");
         request.requireCaller(tenant);
         final long only = request.number("worker");
+        // A node that is cut off hears of no new worker, and would miss a run there.
+        if (only == 0 && !isSettled.getAsBoolean()) {
+            throw new ControlException(ControlException.BUSY, "it neither leads nor follows");
+        }
         // In this order: who joins meanwhile is asked needlessly, who is lost meanwhile counts.
         final long roster =
                 service.look(

@@ -169,7 +169,8 @@ final class ControlServer implements AutoCloseable {
         return access.isCurrentWithin(0) || isSettled() && access.isCurrentWithin(CATCH_UP_MS);
     }
 
-    private boolean isSettled() {
+    /** Whether the node leads or follows now. */
+    boolean isSettled() {
         try {
             return NodeOperations.readStatus(configuration.aeronDir()).isSettled();
         } catch (final IllegalStateException starting) {

@@ -177,7 +177,7 @@ public final class NodeLauncher {
             control.serveCode(node.codeKeeper());
             control.route(LogQuery.PATH, new CellLogsRoute(context.window()));
             control.route(TenantRoute.PATH, new TenantRoute(configuration, context.window()));
-            control.route(Look.PATH, new AttemptRoute(context.window()));
+            control.route(Look.PATH, new AttemptRoute(context.window(), control::isSettled));
             control.admitBy(context.access());
             monitor.watch(context.window());
             control.watch(context.window());
