@@ -26,6 +26,11 @@ final class ZipLayout {
     private static final int MOST_NAME_BYTES = 255;
     private static final int BLOCK = 4_096;
 
+    /**
+     * Of all paths together, which are in the heap: one entry can imply hundreds of directories.
+     */
+    private static final int MOST_TEXT_BYTES = 16 << 20;
+
     final SortedMap<String, ZipArchiveEntry> files = new TreeMap<>();
 
     /** Targets by name. */
@@ -35,6 +40,7 @@ final class ZipLayout {
     final SortedSet<String> directories = new TreeSet<>();
 
     private long bytes;
+    private int textBytes;
 
     ZipLayout(final ZipFile zip) throws IOException {
         for (final ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
@@ -80,24 +86,42 @@ final class ZipLayout {
             throw new BadCode("'" + written + "' is encrypted or not deflated: make a plain zip");
         }
         for (int depth = 1; depth < parts.size(); depth++) {
-            directories.add(String.join("/", parts.subList(0, depth)));
+            addDirectory(String.join("/", parts.subList(0, depth)));
         }
         final String name = String.join("/", parts);
         if (written.endsWith("/")) {
-            directories.add(name);
+            addDirectory(name);
         } else if (entry.isUnixSymlink()) {
             try (InputStream in = zip.getInputStream(entry)) {
                 links.put(
-                        name,
-                        target(name, parts.size() - 1, decode(in.readNBytes(MOST_PATH_BYTES + 1))));
+                        counted(name),
+                        counted(
+                                target(
+                                        name,
+                                        parts.size() - 1,
+                                        decode(in.readNBytes(MOST_PATH_BYTES + 1)))));
             }
         } else {
             Archive.checkUnpacked(entry.getSize());
             bytes += entry.getSize();
             Archive.checkUnpacked(bytes);
             // Jars that were merged have names twice; as in a JVM, the last counts.
-            files.put(name, entry);
+            files.put(counted(name), entry);
         }
+    }
+
+    private void addDirectory(final String name) {
+        if (directories.add(name)) {
+            counted(name);
+        }
+    }
+
+    private String counted(final String path) {
+        textBytes += length(path);
+        if (textBytes > MOST_TEXT_BYTES) {
+            throw new BadCode.TooLarge((MOST_TEXT_BYTES >> 20) + " MB in all its paths");
+        }
+        return path;
     }
 
     /** A link goes up first, through real directories, then only down: so no chain leads out. */

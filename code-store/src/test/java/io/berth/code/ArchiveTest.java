@@ -187,4 +187,15 @@ class ArchiveTest {
                                 .toArray(String[]::new));
         assertThrows(BadCode.TooLarge.class, () -> Archive.of(deep));
     }
+
+    @Test
+    void shouldRefuseASmallZipWhosePathsWouldFillTheHeap() throws IOException {
+        final String below = ("/" + "n".repeat(200)).repeat(4) + "/d".repeat(100);
+        final Path zip =
+                Zips.of(
+                        dir,
+                        IntStream.range(0, 200).mapToObj(i -> i + below).toArray(String[]::new));
+
+        assertThrows(BadCode.TooLarge.class, () -> Archive.of(zip));
+    }
 }
