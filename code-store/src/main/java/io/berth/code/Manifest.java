@@ -41,7 +41,10 @@ public record Manifest(
     private static final int MOST_HANDLER_LENGTH = 256;
     private static final String VARIABLE = "environment.";
     private static final String ATTRIBUTE = "attributes.";
-    private static final JsonFactory JSON = new JsonFactory();
+
+    /** By default it would keep thousands of the names that owners have stored, however long. */
+    private static final JsonFactory JSON =
+            JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
 
     /**
      * @throws BadCode where no function can have it.

@@ -3,8 +3,10 @@ package io.berth.code;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -50,5 +52,20 @@ class ManifestTest {
                         .map(name -> FunctionRuntime.parse(name).text())
                         .toList());
         assertThrows(BadCode.class, () -> FunctionRuntime.parse("javascript"));
+    }
+
+    @Test
+    void shouldKeepNothingOfTheDocumentsThatANodeHasRead() {
+        final long before = liveHeap();
+        for (int i = 0; i < 1_000; i++) {
+            final String document = "{\"" + i + "n".repeat(40_000) + "\":1}";
+            assertTrue(Manifest.archiveIn(document.getBytes(StandardCharsets.UTF_8)).isEmpty());
+        }
+        assertTrue(liveHeap() - before < 20 << 20);
+    }
+
+    private static long liveHeap() {
+        System.gc();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }

@@ -23,7 +23,11 @@ record FunctionError(String type, String message, byte[] body) {
     static final int MOST_BYTES = PayloadLimits.INLINE;
 
     private static final int MOST_CHARS = 4_096;
-    private static final JsonFactory JSON = new JsonFactory();
+
+    /** By default it would keep thousands of the names that functions have posted, however long. */
+    private static final JsonFactory JSON =
+            JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
+
     private static final Map<Integer, String> SIGNALS =
             Map.of(
                     4,
