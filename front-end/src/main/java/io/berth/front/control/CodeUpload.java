@@ -1,11 +1,9 @@
 package io.berth.front.control;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
@@ -24,20 +22,13 @@ final class CodeUpload implements AutoCloseable {
     static final int MAX_BODY = 70_167_211;
 
     /** All but the zip becomes a tree, which takes many times the bytes of its text. */
-    private static final ObjectMapper MAPPER =
-            new ObjectMapper(
-                    JsonFactory.builder()
-                            .streamReadConstraints(
-                                    StreamReadConstraints.builder()
-                                            .maxTokenCount(4_096)
-                                            .maxStringLength(32 << 10)
-                                            .build())
-                            .build());
+    private static final StreamReadConstraints LIMITS =
+            StreamReadConstraints.builder().maxTokenCount(4_096).maxStringLength(32 << 10).build();
 
     private Path file;
 
     Input read(final byte[] body) {
-        try (JsonParser parser = MAPPER.createParser(body)) {
+        try (JsonParser parser = Json.factory(LIMITS).createParser(body)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw LambdaError.invalidContent("The request body must be a JSON object.");
             }
@@ -64,7 +55,7 @@ final class CodeUpload implements AutoCloseable {
             } else if (name.equals("Code") && token == JsonToken.START_OBJECT) {
                 object.set(name, object(parser));
             } else {
-                object.set(name, MAPPER.readTree(parser));
+                object.set(name, Json.MAPPER.readTree(parser));
             }
         }
         return object;

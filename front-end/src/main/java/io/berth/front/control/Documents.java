@@ -1,5 +1,6 @@
 package io.berth.front.control;
 
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
@@ -14,13 +15,8 @@ import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.schemas.protocol.SandboxKind;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.agrona.CloseHelper;
 
 /**
  * Archives, manifests and notes on the nodes. They never change, so small ones are kept. Any
@@ -29,9 +25,9 @@ import org.agrona.CloseHelper;
 final class Documents {
     private static final int MOST_KEPT = 2_048;
     private static final int LARGEST_KEPT = 8 << 10;
-    private static final int CHUNK = 256 << 10;
 
     private final CodeClient nodes;
+    private final Downloads downloads;
     private final Map<String, byte[]> kept = new ConcurrentHashMap<>();
 
     private interface Access<T> {
@@ -40,6 +36,7 @@ final class Documents {
 
     Documents(final CodeClient nodes) {
         this.nodes = nodes;
+        downloads = new Downloads(nodes);
     }
 
     /** Null where the function runs in no process. */
@@ -58,7 +55,8 @@ final class Documents {
     /** Any owner of the tenant can store any bytes: what is no object counts as empty. */
     static ObjectNode objectOf(final byte[] json) {
         try {
-            return Json.MAPPER.readTree(json) instanceof final ObjectNode object
+            return Json.tree(json, StreamReadConstraints.defaults())
+                            instanceof final ObjectNode object
                     ? object
                     : Json.object();
         } catch (final IOException ex) {
@@ -78,38 +76,8 @@ final class Documents {
         return access(() -> Deployment.store(nodes, settings, manifest, archive));
     }
 
-    /** The zip, through a file that has no name any more. */
     Chunks download(final Manifest manifest) {
-        return access(
-                () -> {
-                    final Path file = Files.createTempFile("berth-download", ".zip");
-                    try {
-                        nodes.download(manifest.tenant(), manifest.archive(), file);
-                        return new FileChunks(Files.newInputStream(file));
-                    } finally {
-                        Files.deleteIfExists(file);
-                    }
-                });
-    }
-
-    private record FileChunks(InputStream in) implements Chunks {
-        @Override
-        public CompletableFuture<byte[]> next() {
-            return CompletableFuture.supplyAsync(
-                    () -> {
-                        final byte[] chunk = access(() -> in.readNBytes(CHUNK));
-                        if (chunk.length > 0) {
-                            return chunk;
-                        }
-                        abandon();
-                        return null;
-                    });
-        }
-
-        @Override
-        public void abandon() {
-            CloseHelper.quietClose(in);
-        }
+        return access(() -> downloads.open(manifest.tenant(), manifest.archive()));
     }
 
     private byte[] get(final String tenant, final String digest) throws IOException {

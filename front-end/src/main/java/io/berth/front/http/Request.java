@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -20,6 +21,10 @@ public final class Request {
 
     private static final Pattern ID = Pattern.compile("[0-9a-f-]{36}");
     private static final byte[] NOTHING = {};
+
+    /** A tree takes many times the bytes of its text. */
+    private static final StreamReadConstraints LIMITS =
+            StreamReadConstraints.builder().maxTokenCount(32_768).build();
 
     private final HttpRequest head;
     private final QueryStringDecoder uri;
@@ -133,7 +138,7 @@ public final class Request {
     /** The body, which must be a JSON object or empty. */
     public ObjectNode json() {
         try {
-            if ((body.length == 0 ? Json.object() : Json.MAPPER.readTree(body))
+            if ((body.length == 0 ? Json.object() : Json.tree(body, LIMITS))
                     instanceof final ObjectNode object) {
                 return object;
             }

@@ -2,10 +2,11 @@ package io.berth.front.invoke;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import java.io.IOException;
@@ -22,10 +23,6 @@ final class InvokeInput {
     private static final List<String> LOG_TYPES = List.of("None", "Tail");
     private static final String NOT_JSON =
             "Could not parse request body into json: Could not parse payload into json: ";
-
-    /** The names in a payload are its caller's, and not worth keeping. */
-    private static final JsonFactory PARSERS =
-            JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
 
     private InvokeInput() {}
 
@@ -110,7 +107,8 @@ final class InvokeInput {
 
     /** Reads over one value, keeping nothing. @return its first token; null: there is none. */
     static JsonToken skim(final byte[] json) throws IOException {
-        try (JsonParser parser = PARSERS.createParser(json)) {
+        try (JsonParser parser =
+                Json.factory(StreamReadConstraints.defaults()).createParser(json)) {
             final JsonToken first = parser.nextToken();
             if (parser.skipChildren().nextToken() != null) {
                 throw new JsonParseException(parser, "More than one value");

@@ -2,11 +2,9 @@ package io.berth.front.url;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -38,14 +36,11 @@ public final class UrlAnswer {
     private static final int MOST_HEADER_BYTES = 64 << 10;
 
     /** A tree takes many times the bytes of its text. What has more parts is passed on as it is. */
+    private static final StreamReadConstraints LIMITS =
+            StreamReadConstraints.builder().maxTokenCount(100_000).build();
+
     private static final ObjectReader READER =
-            new ObjectMapper(
-                            JsonFactory.builder()
-                                    .streamReadConstraints(
-                                            StreamReadConstraints.builder()
-                                                    .maxTokenCount(100_000)
-                                                    .build())
-                                    .build())
+            Json.MAPPER
                     .reader(
                             DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
                             DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -194,7 +189,7 @@ public final class UrlAnswer {
 
     private static JsonNode parse(final byte[] bytes, final int length) {
         try {
-            return READER.readTree(bytes, 0, length);
+            return READER.with(Json.factory(LIMITS)).readTree(bytes, 0, length);
         } catch (final IOException ex) {
             return MissingNode.getInstance();
         }

@@ -1,0 +1,87 @@
+package io.berth.front.control;
+
+import io.berth.code.CodeSource;
+import io.berth.front.http.Chunks;
+import io.berth.front.http.LambdaError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.CloseHelper;
+
+/** Zips on their way to peers, each through a temporary file without a name. Any thread. */
+final class Downloads {
+    /** A file takes its room on the disk for as long as its peer reads. */
+    static final int MOST = 8;
+
+    private static final int CHUNK = 256 << 10;
+
+    private final CodeSource nodes;
+    private final Semaphore room = new Semaphore(MOST);
+
+    Downloads(final CodeSource nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Blocks. What it gives must be read to its end or abandoned. */
+    Chunks open(final String tenant, final String digest) throws IOException {
+        if (!room.tryAcquire()) {
+            throw LambdaError.busy("this front end hands out " + MOST + " zips at a time");
+        }
+        try {
+            return new FileChunks(fetch(tenant, digest));
+        } catch (final IOException | RuntimeException ex) {
+            room.release();
+            throw ex;
+        }
+    }
+
+    private InputStream fetch(final String tenant, final String digest) throws IOException {
+        final Path file = Files.createTempFile("berth-download", ".zip");
+        try {
+            nodes.download(tenant, digest, file);
+            return Files.newInputStream(file);
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private final class FileChunks implements Chunks {
+        private final InputStream in;
+        private final AtomicBoolean isOpen = new AtomicBoolean(true);
+
+        FileChunks(final InputStream in) {
+            this.in = in;
+        }
+
+        @Override
+        public CompletableFuture<byte[]> next() {
+            return CompletableFuture.supplyAsync(this::read);
+        }
+
+        private byte[] read() {
+            try {
+                final byte[] chunk = in.readNBytes(CHUNK);
+                if (chunk.length > 0) {
+                    return chunk;
+                }
+                abandon();
+                return null;
+            } catch (final IOException ex) {
+                throw new UncheckedIOException(ex);
+            }
+        }
+
+        @Override
+        public void abandon() {
+            if (isOpen.getAndSet(false)) {
+                CloseHelper.quietClose(in);
+                room.release();
+            }
+        }
+    }
+}
