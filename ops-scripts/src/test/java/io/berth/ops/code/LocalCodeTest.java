@@ -9,11 +9,14 @@ import io.berth.ops.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalCodeTest {
     @TempDir private Path dir;
@@ -82,5 +85,58 @@ class LocalCodeTest {
                 assertThrows(UserError.class, () -> entry(tree(files), handler)).getMessage();
 
         assertTrue(line.contains(advice), line);
+    }
+
+    /** Compiles classes of the package shop beside stand-ins for Lambda's interfaces. */
+    private Path compiled(final String classes) throws IOException {
+        final String lambda = "com.amazonaws.services.lambda.runtime";
+        final Path out = dir.resolve("classes");
+        final List<String> arguments =
+                new ArrayList<>(List.of("-proc:none", "-cp", out.toString(), "-d", out.toString()));
+        for (final String name : List.of("RequestHandler", "RequestStreamHandler")) {
+            arguments.add(source(name, "package " + lambda + "; public interface " + name + " {}"));
+        }
+        arguments.add(source("Shop", "package shop; import " + lambda + ".*; " + classes));
+        assertEquals(
+                0,
+                ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, arguments.toArray(String[]::new)));
+        return out;
+    }
+
+    private String source(final String name, final String text) throws IOException {
+        return Files.writeString(dir.resolve(name + ".java"), text).toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RequestHandler", "RequestStreamHandler"})
+    void shouldFindTheClassThatImplementsAnInterfaceOfLambda(final String name) throws IOException {
+        final Path classes =
+                compiled(
+                        "class Cart implements %s { class Inner implements %<s {} } class Holder { %<s held; }"
+                                .formatted(name));
+        final Path jar = new SourceTree(classes).pack(dir.resolve("shop.jar")).file();
+
+        assertEquals("java shop.Cart", entry(jar, null));
+        assertEquals("java shop.Cart", entry(jar, "shop.Cart"));
+        assertEquals(List.of(), notes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"build.gradle", "build.gradle.kts"})
+    void shouldTakeTheNewestJarThatCanRunOfAGradleProject(final String script) throws IOException {
+        final Path project = tree(script + ":;build/libs/a-plain.jar:;build/libs/a-sources.jar:");
+        assertTrue(
+                assertThrows(UserError.class, () -> entry(project, null))
+                        .getMessage()
+                        .contains("gradle build"));
+        final Path libs = project.resolve("build/libs");
+        final Path all = libs.resolve("a-all.jar");
+        new SourceTree(compiled("class Cart implements RequestHandler {}")).pack(all);
+        Files.setLastModifiedTime(
+                Files.createFile(libs.resolve("a.jar")), FileTime.fromMillis(1_000));
+        Files.setLastModifiedTime(all, FileTime.fromMillis(2_000));
+
+        assertEquals("java shop.Cart", entry(project, null));
     }
 }
