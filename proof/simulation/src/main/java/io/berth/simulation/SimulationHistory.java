@@ -88,9 +88,9 @@ public record SimulationHistory(
                         0,
                         fields.mix(),
                         fields.truth("restores"),
-                        fields.truth("bookings"),
-                        Boolean.TRUE.equals(map.get("sharing")), // not in older files
-                        Boolean.TRUE.equals(map.get("transfers")), // not in older files
+                        fields.option("bookings"),
+                        fields.option("sharing"),
+                        fields.option("transfers"),
                         ActSelection.ofStreams(fields.acts()));
         fields.truth("wire"); // says nothing any more: every run encodes its messages
         return new SimulationHistory(
@@ -129,6 +129,11 @@ public record SimulationHistory(
                 throw wrong(name, value);
             }
             return ((Number) value).longValue();
+        }
+
+        /** Files of version 0.1 do not have it. */
+        private boolean option(final String name) {
+            return map.containsKey(name) && truth(name);
         }
 
         private boolean truth(final String name) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +54,11 @@ class HistoryShrinkerTest {
         for (final String name : history.toMap().keySet()) {
             final Map<String, Object> cut = history.toMap();
             cut.remove(name);
-            assertSays(cut, "no history: " + name + " is missing");
+            if (Set.of("bookings", "sharing", "transfers").contains(name)) {
+                assertEquals(false, SimulationHistory.ofMap(cut).toMap().get(name));
+            } else {
+                assertSays(cut, "no history: " + name + " is missing");
+            }
             cut.put(name, List.of(List.of(1)));
             assertSays(cut, "no history: " + name + " can't be ");
         }
