@@ -2,6 +2,7 @@ package io.berth.proof.drill;
 
 import io.berth.client.InvocationInfo;
 import io.berth.client.WorkerInfo;
+import io.berth.ops.Await;
 import io.berth.ops.cluster.LocalProcess;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.DrillLoad;
@@ -196,10 +197,12 @@ final class StruckWorkers {
                                 .withRate(40 * ctx.settings().perSandbox())
                                 .withRunTime(Duration.ofMillis(500)));
         load.awaitMoreEnds(60);
-        load.stop();
         final List<Long> ids = infos().stream().map(WorkerInfo::workerId).toList();
-        final int served =
-                load.calls().where(call -> call.isOk() && ids.contains(call.workerId())).size();
+        final Predicate<LoadCall> ranThere = call -> call.isOk() && ids.contains(call.workerId());
+        // The first process of a worker starts later than those of the others.
+        Await.until(Harness.LIMIT, () -> ctx.isClosed() || !load.calls().where(ranThere).isEmpty());
+        load.stop();
+        final int served = load.calls().where(ranThere).size();
         ctx.measured("servedByReturned", served);
         ctx.check(served > 0, "who is back serves again", "nothing ran there");
     }
