@@ -1,9 +1,10 @@
 package io.berth.isolation;
 
 import io.netty.channel.Channel;
-import java.io.File;
+import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class HostGuest implements Guest {
     private final AtomicLong peak = new AtomicLong();
     private Limits limits;
     private Network.Port port;
+    private OutputPipe pipe;
     private Process process;
     private volatile Consumer<Channel> connections = Channel::close;
     private boolean frozen;
@@ -49,15 +51,15 @@ final class HostGuest implements Guest {
         try {
             limits = parts.limits().create(Long.toString(serial));
             port = parts.network().attach(serial, this::accept);
+            pipe = Epoll.isAvailable() ? new OutputPipe() : null;
             process =
                     Programs.startUntilReady(
                             port.wrapper(),
                             port.script()
                                     + limits.joinScript()
-                                    + "printf '\\0'; read -r _; . "
-                                    + Programs.quote(directory.resolve("start")));
-            // Lets a guest of another user open /dev/stdout.
-            new File("/proc/" + process.pid() + "/fd/1").setWritable(true, false);
+                                    + "printf '\\0' >&2; exec 2>&1; read -r _; . "
+                                    + Programs.quote(directory.resolve("start")),
+                            pipe == null ? Redirect.PIPE : Redirect.to(pipe.file()));
         } catch (final IOException | RuntimeException failed) {
             discard();
             throw failed;
@@ -170,6 +172,9 @@ final class HostGuest implements Guest {
             parts.warnings()
                     .accept("parts of a sandbox stay until the worker ends: " + left.getMessage());
         } finally {
+            if (pipe != null) {
+                pipe.seal();
+            }
             end.complete(why);
         }
     }
@@ -195,7 +200,7 @@ final class HostGuest implements Guest {
 
     @Override
     public InputStream output() {
-        return process.getInputStream();
+        return pipe == null ? process.getInputStream() : pipe;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -85,24 +86,30 @@ final class Programs {
         }
     }
 
-    /** Runs a script up to the NUL that it prints when it is ready. */
-    static Process startUntilReady(final List<String> wrapper, final String script)
+    /** Runs a script up to the NUL that it prints to standard error when it is ready. */
+    static Process startUntilReady(
+            final List<String> wrapper, final String script, final Redirect output)
             throws IOException {
-        final Process process = builder(with(wrapper, SHELL, "-ec", script)).start();
+        final Process process =
+                builder(with(wrapper, SHELL, "-ec", script))
+                        .redirectErrorStream(false)
+                        .redirectOutput(output)
+                        .start();
         final CompletableFuture<Process> watch = new CompletableFuture<>();
         watch.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .exceptionally(late -> process.destroyForcibly());
         try {
             final ByteArrayOutputStream said = new ByteArrayOutputStream();
-            for (int next = process.getInputStream().read();
+            for (int next = process.getErrorStream().read();
                     next != 0;
-                    next = process.getInputStream().read()) {
+                    next = process.getErrorStream().read()) {
                 if (next < 0) {
                     process.destroyForcibly();
                     throw new IOException(oneLine(said.toString(UTF_8)));
                 }
                 said.write(next);
             }
+            process.getErrorStream().close();
             return process;
         } finally {
             watch.complete(process);

@@ -42,11 +42,12 @@ final class Router implements AutoCloseable {
                                     "--user",
                                     "--map-root-user",
                                     "--net"),
-                            "cd %1$s; %2$s link set lo up; %2$s address add %3$s dev lo; echo 1 >/proc/sys/net/ipv4/conf/default/rp_filter; printf '\\0'; read -r _"
+                            "cd %1$s; %2$s link set lo up; %2$s address add %3$s dev lo; echo 1 >/proc/sys/net/ipv4/conf/default/rp_filter; printf '\\0' >&2; read -r _"
                                     .formatted(
                                             Programs.quote(directory),
                                             Programs.quote(ip),
-                                            Family.IPV4.router));
+                                            Family.IPV4.router),
+                            ProcessBuilder.Redirect.DISCARD);
         } catch (final IOException refused) {
             throw new IOException(
                     "user namespaces are not allowed (" + refused.getMessage() + ")", refused);

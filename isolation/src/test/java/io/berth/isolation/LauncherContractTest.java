@@ -23,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -236,5 +238,19 @@ class LauncherContractTest {
         assertEquals(0, guest.output().available());
         guest.thaw();
         assertEquals("go", Scripts.outputOf(guest));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldKeepCountedOutputFromAGuestThatReadsItsOwn() throws Exception {
+        final Scripts scripts = scripts(LauncherKind.PLAIN);
+        final CompletableFuture<Channel> connection = new CompletableFuture<>();
+        final String script = "echo mine; " + Scripts.ASK_WORKER + "; read </dev/stdout";
+        final Guest guest =
+                scripts.launcher.launch(scripts.spec(script, Map.of()), connection::complete);
+        final Channel channel = connection.get(Programs.PATIENCE_SECONDS, TimeUnit.SECONDS);
+        assertEquals(5, guest.output().available());
+        Scripts.saying("go").accept(channel);
+        assertEquals("mine", Scripts.outputOf(guest));
     }
 }

@@ -45,11 +45,20 @@ final class Scripts implements AutoCloseable {
     static void assumeHostCan(final LauncherKind kind) {
         if (kind != LauncherKind.PLAIN) {
             assumePrograms(kind == LauncherKind.RUNC ? "runc" : "bwrap", "ip", "unshare");
-            try {
-                Programs.run(List.of("unshare", "-Urn", "ip", "link", "set", "lo", "up"), "");
-            } catch (final IOException refused) {
-                assumeTrue(false, "user namespaces are not allowed");
-            }
+            assumeWorks(
+                    "unshare -Urnpf --mount-proc ip link set lo up",
+                    "user namespaces are not allowed");
+        }
+        if (kind == LauncherKind.BUBBLEWRAP) {
+            assumeWorks("bwrap --help | grep -e --size", "bubblewrap 0.8 is not installed");
+        }
+    }
+
+    private static void assumeWorks(final String script, final String otherwise) {
+        try {
+            Programs.run(List.of(Programs.SHELL), script);
+        } catch (final IOException failed) {
+            abort(otherwise);
         }
     }
 
