@@ -25,9 +25,11 @@ public record Interpreter(Path program, List<Path> needs) {
     private static final String MARK = "berth-path = ";
     private static final String ASK_PYTHON =
             """
-            import sys
+            import os, sys
             if sys.version_info < (3, 8): sys.exit("Python 3.8 or newer is needed")
-            for path in sys.executable, sys.prefix, sys.base_prefix: print("berth-path = " + path)
+            # A link may lie where no sandbox looks. That of a virtual environment has to stay.
+            program = os.path.realpath(sys.executable) if sys.prefix == sys.base_prefix else sys.executable
+            for path in program, sys.prefix, sys.base_prefix, os.path.realpath(sys.base_prefix): print("berth-path = " + path)
             """;
     private static final String ASK_NODE =
             """

@@ -70,20 +70,34 @@ def decode(data: bytes) -> "Any":
         raise Fault("Runtime.UnmarshalError", f"Unable to unmarshal input: {problem}")
 
 
+class Digits(str):
+    """A Decimal as it is written: a float would round it."""
+
+
 def plain(value: "Any") -> "Any":
     kind = type(value).__name__
     if kind == "Decimal":
-        return int(value) if value == int(value) else float(value)
+        return Digits(value)
     if isinstance(value, bytes):
         return value.decode()
     raise TypeError(f"Object of type {kind} is not JSON serializable")
 
 
+def quote_but_digits(text: str) -> str:
+    return text if isinstance(text, Digits) else _json.encode_basestring_ascii(text)
+
+
+def dump(value: "Any", default: "Any", quote: "Any") -> bytes:
+    write = _json.make_encoder({}, default, quote, None, ": ", ", ", False, False, True)
+    return "".join(write(value, 0)).encode()
+
+
 def encode(value: "Any") -> bytes:
-    quote = _json.encode_basestring_ascii
-    write = _json.make_encoder({}, plain, quote, None, ": ", ", ", False, False, True)
     try:
-        return "".join(write(value, 0)).encode()
+        try:
+            return dump(value, None, _json.encode_basestring_ascii)
+        except TypeError:  # not only JSON's own types, which need no call of Python
+            return dump(value, plain, quote_but_digits)
     except Exception as problem:
         raise Fault("Runtime.MarshalError", f"Unable to marshal response: {problem}")
 

@@ -118,7 +118,7 @@ class ResponseStream extends Writable {
     if (this.call.isOver || data.length === 0) return done();
     socket.cork();
     socket.write(`${this.head()}${data.length.toString(16)}\r\n`);
-    socket.write(data);
+    socket.write(Buffer.from(data)); // after done() the handler may fill its buffer again
     const hasRoom = socket.write("\r\n");
     socket.uncork();
     if (hasRoom) done();

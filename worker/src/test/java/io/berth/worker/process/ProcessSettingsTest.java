@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.code.FunctionRuntime;
 import io.berth.config.ConfigurationException;
@@ -59,6 +61,19 @@ class ProcessSettingsTest {
                                 IOException.class,
                                 () -> Interpreter.find(FunctionRuntime.PYTHON, List.of(broken)))
                         .getMessage());
+    }
+
+    @Test
+    void shouldFollowALinkToPythonThatNoSandboxSees() throws IOException {
+        final Path python = Path.of("/usr/bin/python3");
+        assumeTrue(Files.isSymbolicLink(python), "python3 is not installed");
+        final Path link = Files.createSymbolicLink(directory.resolve("python3"), python);
+        assumeFalse(
+                Interpreter.run(link.toString(), "-V").matches("(?s)Python 3\\.[0-7]\\..*"),
+                "python3 is too old");
+        assertEquals(
+                python.toRealPath(),
+                Interpreter.find(FunctionRuntime.PYTHON, List.of(link)).program());
     }
 
     private Path script(final String name, final String body) throws IOException {

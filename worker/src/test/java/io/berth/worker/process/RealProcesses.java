@@ -30,6 +30,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** For tests of functions in real sandboxes, with code from a directory in place of nodes. */
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class RealProcesses implements CodeSource {
     HostDriver driver;
     Path directory;
+    private final Map<FunctionRuntime, Boolean> working = new HashMap<>();
     private ProcessSettings settings;
     private ProcessSandboxes processes;
     private FunctionLogs logs;
@@ -149,8 +151,8 @@ abstract class RealProcesses implements CodeSource {
             final int slots)
             throws IOException {
         assumeTrue(
-                runtime == FunctionRuntime.HANDLER || settings.programs().containsKey(runtime),
-                runtime.text() + " is not installed");
+                working.computeIfAbsent(runtime, this::works),
+                runtime.text() + " is not installed, or does not run here");
         final byte[] zip = zip(files);
         final Manifest manifest =
                 new Manifest(
@@ -162,6 +164,17 @@ abstract class RealProcesses implements CodeSource {
                         Map.of("COLOUR", "grün", "AWS_LAMBDA_FUNCTION_NAME", "forged"),
                         Map.of());
         return driver.start(SandboxKind.PROCESS, "shop/" + store(manifest.toBytes()), slots);
+    }
+
+    private boolean works(final FunctionRuntime runtime) {
+        try {
+            if (runtime == FunctionRuntime.PYTHON || runtime == FunctionRuntime.NODE) {
+                Interpreter.find(runtime, settings.programs().getOrDefault(runtime, List.of()));
+            }
+            return runtime != FunctionRuntime.JAVA || OS.LINUX.isCurrentOs();
+        } catch (final IOException missingOrOld) {
+            return false;
+        }
     }
 
     private String store(final byte[] content) throws IOException {

@@ -280,4 +280,37 @@ class RuntimesTest extends RealProcesses {
             assertHas(box.send(0, "1000000", TAIL, HostDriver.LIMIT_NS).tail(), "xlast\nEND");
         }
     }
+
+    @Test
+    void shouldKeepEveryDigitOfADecimal() throws IOException {
+        final String source = "from decimal import Decimal\ndef h(e, c): return [Decimal(e), e]";
+        try (Box box = start(FunctionRuntime.PYTHON, "f.h", "f.py", source).started()) {
+            for (final String number : List.of("12345678901234567.89", "1.10", "1E-400")) {
+                assertEquals("[%1$s, \"%1$s\"]".formatted(number), box.call(number).text());
+            }
+        }
+    }
+
+    @Test
+    void shouldLetNodeFillABufferAgainOnceItIsWritten() throws IOException {
+        final String source =
+                """
+                exports.h = awslambda.streamifyResponse(async (event, stream) => {
+                  const buffer = Buffer.alloc(4096);
+                  setImmediate(console.log, "held back");
+                  for (let i = 0; i < 5000; i++) {
+                    await new Promise((done) => stream.write(buffer.fill(i % 100), done));
+                  }
+                  stream.end();
+                });
+                """;
+        try (Box box = start(FunctionRuntime.NODE, "f.h", "f.js", source).started()) {
+            final Call call = box.call("");
+            awaitLogged("held back");
+            final String result = call.text();
+            for (int i = 0; i < 5_000; i++) {
+                assertEquals(i % 100, result.charAt(i * 4_096));
+            }
+        }
+    }
 }
