@@ -46,7 +46,11 @@ final class Downloads {
 
     Downloads(final ClientOutput output, final ClientSettings settings) {
         this.output = output;
-        silenceNs = settings.resultWaitNs();
+        // Of a stream that pauses nothing is heard but the answers to probes.
+        silenceNs =
+                Math.max(
+                        settings.resultWaitNs(),
+                        2 * Math.max(settings.probeIntervalNs(), HEARTBEAT_NS));
     }
 
     long nextWakeNs() {

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.EndReason;
 import io.berth.fuzz.TransferRig.Call;
 import io.berth.fuzz.TransferRig.Run;
@@ -60,6 +61,21 @@ class TransferLimitsTest {
             assertEquals(length, call.result.length);
         }
         assertThrows(IllegalArgumentException.class, () -> LONGEST.withRequestId("ü".repeat(65)));
+    }
+
+    @Test
+    void shouldKeepAQuietStreamForAClientThatSeeksNoLostResult() {
+        rig = new TransferRig(BUDGET, ClientSettings.defaults().with(s -> s.resultWaitNs = 0));
+        final Call call = rig.call(SMALL, true, CallAttributes.NONE);
+        final Run run = begun();
+        rig.write(run, SMALL);
+        while (rig.nowNs < 10 * SECOND) {
+            rig.settle();
+            rig.nowNs += SECOND / 10;
+        }
+        assertNull(call.end);
+        end(run, SMALL);
+        assertEquals(2 * SMALL.length, call.streamed.size());
     }
 
     @Test

@@ -84,6 +84,10 @@ final class TransferRig {
     private long token;
 
     TransferRig(final long resultBudgetBytes) {
+        this(resultBudgetBytes, ClientSettings.defaults());
+    }
+
+    TransferRig(final long resultBudgetBytes, final ClientSettings ofClient) {
         final WorkerSettings settings =
                 WorkerSettings.defaults("w", "127.0.0.1:4000", 0, 1_024, SLOTS)
                         .with(
@@ -120,7 +124,7 @@ final class TransferRig {
         }
         client =
                 new ClientProtocol(
-                        ClientSettings.defaults().withSlots(SLOTS, 0).withBookings(false),
+                        ofClient.withSlots(SLOTS, 0).withBookings(false),
                         new ClientSide(),
                         () -> CHANCE);
         client.onSessionConnected(0, 1);
