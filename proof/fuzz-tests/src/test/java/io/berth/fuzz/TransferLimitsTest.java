@@ -120,6 +120,7 @@ class TransferLimitsTest {
         rig.settle();
 
         calls.forEach(call -> assertEquals(WHOLE, call.result.length));
+        pass(30 * SECOND);
         assertEquals(0, rig.worker.arrivingBytes() + rig.worker.keptResultBytes());
     }
 
@@ -164,6 +165,22 @@ class TransferLimitsTest {
         rig.worker.poll(rig.nowNs + 3 * SECOND);
 
         assertEquals(0, rig.worker.keptResultBytes());
+    }
+
+    @Test
+    void shouldUseTheMemoryOfAPayloadAgainOnlyWhenItsSandboxHasIt() {
+        final byte[] first = new byte[WINDOW];
+        first[0] = 1;
+        rig.call(first, false, LONGEST);
+        final Run slow = begun();
+        rig.call(new byte[WINDOW], false, LONGEST);
+        begun();
+        assertArrayEquals(first, slow.loan.take());
+
+        rig.call(new byte[WINDOW - 1], false, LONGEST);
+
+        assertArrayEquals(new byte[WINDOW - 1], begun().loan.take());
+        assertEquals(2 * WINDOW, rig.worker.arrivingBytes());
     }
 
     @Test

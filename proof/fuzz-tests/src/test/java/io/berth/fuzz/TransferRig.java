@@ -22,6 +22,7 @@ import io.berth.schemas.protocol.WorkerWelcomeEncoder;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.ResultAttributes;
 import io.berth.worker.protocol.HaltReason;
+import io.berth.worker.protocol.PayloadLoan;
 import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxRuntime;
 import io.berth.worker.protocol.WorkerOutput;
@@ -63,6 +64,7 @@ final class TransferRig {
         long token;
         byte[] payload;
         CallAttributes attributes;
+        PayloadLoan loan;
         int taken;
         boolean isInterrupted;
     }
@@ -320,6 +322,7 @@ final class TransferRig {
             run.token = placement.token();
             run.attributes = input.attributes();
             run.payload = input.takePayload();
+            run.loan = input.lendPayload();
             runs.add(run);
         }
 

@@ -23,6 +23,9 @@ final class Arrival {
     /** Null: it waits for memory. */
     MutableDirectBuffer bytes;
 
+    /** Of those bytes to the sandbox; null: there was none. */
+    PayloadLoan loan;
+
     long replyTo;
     long creditTo;
     long movedNs;
@@ -53,6 +56,11 @@ final class Arrival {
 
     boolean isWhole() {
         return window.received() == length;
+    }
+
+    /** It is over: whether nobody needs its bytes. */
+    boolean isSpent() {
+        return isWhole() && (loan == null || !loan.isOut());
     }
 
     /** Whether the other, under a later placement, can go on from here. */

@@ -37,7 +37,7 @@ final class ArrivalMemory {
     boolean provide(final Arrival arrival) {
         for (int i = 0; i < over.size(); i++) {
             final int spare = over.get(i).bytes.capacity() - arrival.length;
-            if (over.get(i).isWhole() && spare >= 0 && spare <= arrival.length / 2) {
+            if (over.get(i).isSpent() && spare >= 0 && spare <= arrival.length / 2) {
                 arrival.bytes = over.remove(i).bytes;
                 return true;
             }
@@ -63,7 +63,7 @@ final class ArrivalMemory {
         }
     }
 
-    void forget(final Arrival arrival) {
+    private void forget(final Arrival arrival) {
         bytes -= arrival.bytes.capacity();
         arrival.bytes = null;
     }

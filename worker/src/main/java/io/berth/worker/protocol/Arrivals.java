@@ -107,9 +107,7 @@ final class Arrivals {
             arrival.slot.arrival = null;
             inputOf(arrival).transferred(arrival.bytes);
             admission.onRun(nowNs, arrival.replyTo, arrival.run, input);
-            if (input.isTaken()) {
-                memory.forget(arrival);
-            }
+            arrival.loan = input.loan;
             inputOf(arrival); // lets go of the payload
             leave(arrival);
         }

@@ -8,14 +8,17 @@ import org.agrona.DirectBuffer;
 
 /**
  * Payload and attributes of a run, however they came. Reused: valid during {@link
- * SandboxRuntime#run} only, but for what {@link #takePayload} and {@link #attributes} return.
+ * SandboxRuntime#run} only, but for what {@link #takePayload}, {@link #lendPayload} and {@link
+ * #attributes} return.
  */
 public final class RunInput {
     private DirectBuffer payload;
     private int offset;
     private int length;
     private boolean isTransferred;
-    private boolean isTaken;
+
+    /** Null: the payload was not lent. */
+    PayloadLoan loan;
 
     /** Null: the Run came alone. */
     OpenRunDecoder open;
@@ -26,7 +29,7 @@ public final class RunInput {
         offset = run.limit() + RunDecoder.bodyHeaderLength();
         length = run.bodyLength();
         isTransferred = false;
-        isTaken = false;
+        loan = null;
         open = null;
         return this;
     }
@@ -48,11 +51,6 @@ public final class RunInput {
         return isTransferred;
     }
 
-    /** Whether the array of the transfer belongs to the sandbox now. */
-    boolean isTaken() {
-        return isTaken;
-    }
-
     public DirectBuffer payload() {
         return payload;
     }
@@ -65,12 +63,16 @@ public final class RunInput {
         return length;
     }
 
-    /** The payload to keep, for any thread. A large one is not copied. */
-    public byte[] takePayload() {
-        if (isTransferred && !isTaken && payload.capacity() == length) {
-            isTaken = true;
-            return payload.byteArray();
+    /** A large payload without copying it now; null for one that came in a single message. */
+    public PayloadLoan lendPayload() {
+        if (isTransferred && loan == null) {
+            loan = new PayloadLoan(payload.byteArray(), length);
         }
+        return loan;
+    }
+
+    /** A copy of the payload. */
+    public byte[] takePayload() {
         final byte[] copy = new byte[length];
         payload.getBytes(offset, copy);
         return copy;

@@ -6,6 +6,8 @@ import io.berth.wire.CallAttributes;
 import io.berth.wire.ResultAttributes;
 import io.berth.wire.SplitMix;
 import io.berth.worker.logs.LoggedCall;
+import io.berth.worker.protocol.PayloadLoan;
+import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxListener;
 import java.util.function.LongConsumer;
 
@@ -24,21 +26,26 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     private final CallAttributes attributes;
     private String requestId;
     private byte[] payload;
+
+    /** Stands for a large payload. */
+    private PayloadLoan loan;
+
     private volatile ResultParts parts;
     private boolean returned;
     private byte[] result;
     private ResultAttributes resultAttributes = ResultAttributes.NONE;
 
-    Run(final RunDecoder run, final byte[] payload, final CallAttributes attributes) {
+    Run(final RunDecoder run, final RunInput input) {
         sandboxId = run.sandboxId();
         slot = run.sandboxSlot();
         token = run.token();
         placedId = run.invocationId();
         invocationId = idOf(run);
         timeoutNs = run.timeoutNs();
+        attributes = input.attributes();
         requestId = attributes.requestId();
-        this.payload = payload;
-        this.attributes = attributes;
+        loan = input.lendPayload();
+        payload = loan == null ? input.takePayload() : null;
     }
 
     /** Runs under one booking share its invocation; a function is to tell them apart. */
@@ -89,8 +96,9 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
 
     /** Once: an idle sandbox keeps no payload. */
     public byte[] takePayload() {
-        final byte[] taken = payload;
+        final byte[] taken = loan == null ? payload : loan.take();
         payload = null;
+        loan = null;
         return taken;
     }
 
@@ -120,6 +128,7 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     public Run end(
             final boolean hasReturned, final byte[] body, final String type, final byte[] logTail) {
         payload = null;
+        loan = null;
         returned = hasReturned;
         result = body;
         if (parts != null) {

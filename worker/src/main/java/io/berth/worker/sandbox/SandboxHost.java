@@ -170,7 +170,7 @@ public final class SandboxHost implements SandboxRuntime {
         final long sandboxId = run.sandboxId();
         final Held held = active.get(sandboxId);
         if (held != null) {
-            final Run begun = new Run(run, input.takePayload(), input.attributes());
+            final Run begun = new Run(run, input);
             held.runs[begun.slot] = begun;
             held.sandbox.run(begun);
             hasHandedOver |= held.sandbox instanceof HandlerSandbox;

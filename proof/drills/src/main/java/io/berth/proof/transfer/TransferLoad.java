@@ -54,6 +54,7 @@ final class TransferLoad implements AutoCloseable {
     private final int small;
     private final int large;
     private Histogram latenciesNs;
+    private int pacedOpen;
     private long pacedCalls;
     private long pacedNs;
     private String failure;
@@ -92,9 +93,10 @@ final class TransferLoad implements AutoCloseable {
         long largeNs = System.nanoTime();
         long smallNs = largeNs + transferNs; // when all of them are under way
         for (final long endNs = smallNs + durationNs; smallNs < endNs; ) {
-            if (transfers > 0 && System.nanoTime() >= largeNs) {
+            if (pacedOpen < transfers && System.nanoTime() >= largeNs) {
+                pacedOpen++;
                 call(large, PayloadLimits.WHOLE, true);
-                largeNs += transferNs / transfers + CHUNK_NS / transfers;
+                largeNs += transferNs / transfers;
             }
             if (System.nanoTime() >= smallNs) {
                 client.invoke(
@@ -141,6 +143,7 @@ final class TransferLoad implements AutoCloseable {
                         != source.payloadLength) {
             failure = outcome.text(TENANT + "/" + LARGE);
         } else if (source.isPaced) {
+            pacedOpen--;
             pacedCalls++;
             pacedNs += tookNs;
         } else if (latenciesNs != null) {
