@@ -39,6 +39,7 @@ public final class FrontEndBench extends Harness {
     private static final String TENANT = "default";
     private static final String SYNTHETIC = "Berth, synthetic function";
     private static final String NODE = "Berth, Node function";
+    private static final String SHARED = "Berth, Node function, 64 per sandbox";
     private static final String BARE = "bare Netty";
     private static final String OFFLINE = "serverless-offline";
     private static final int CALLS_A_TURN = 1_000;
@@ -98,6 +99,7 @@ public final class FrontEndBench extends Harness {
         measureMemory();
         if (serverless != null) {
             startNodeFunctions(scratch);
+            warmUp(wrk, SHARED);
             warmUp(wrk, NODE);
             warmUp(wrk, OFFLINE);
         }
@@ -129,7 +131,7 @@ public final class FrontEndBench extends Harness {
             Files.copy(code, out);
         }
         final Archive archive = Archive.of(zip);
-        createFunction(
+        final FunctionSettings echo =
                 Deployment.store(
                         new CodeClient(cluster().ingress(), () -> null),
                         FunctionSettings.defaults(TENANT, "echo"),
@@ -141,7 +143,11 @@ public final class FrontEndBench extends Harness {
                                 "index.handler",
                                 Map.of(),
                                 Map.of()),
-                        archive));
+                        archive);
+        createFunction(echo);
+        createFunction(echo.with(copy -> copy.name = "shared"));
+        operator().setPerSandbox(TENANT, "shared", Wrk.CONNECTIONS);
+        subjects.put(SHARED, invocations(cluster().frontEnds().url(0), "shared"));
         subjects.put(NODE, invocations(cluster().frontEnds().url(0), "echo"));
         final int port = new FreePorts().next();
         final ServerlessOffline offline = own(new ServerlessOffline(serverless, scratch, port));
@@ -248,7 +254,7 @@ public final class FrontEndBench extends Harness {
                         figure("calls/s: " + subject, PairedRatio.of(Arrays.stream(all)).text()));
         figure(SYNTHETIC + " to " + BARE, ratio(rates.get(SYNTHETIC), rates.get(BARE)).text());
         if (serverless != null) {
-            for (final String own : List.of(SYNTHETIC, NODE)) {
+            for (final String own : List.of(SYNTHETIC, SHARED, NODE)) {
                 targets.add(
                         ratio(rates.get(own), rates.get(OFFLINE))
                                 .atLeast(10, own + " to " + OFFLINE));
