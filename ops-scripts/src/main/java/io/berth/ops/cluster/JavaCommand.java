@@ -16,6 +16,7 @@ final class JavaCommand {
                     "-XX:-UsePerfData",
                     "-XX:+ExitOnOutOfMemoryError",
                     JdkAccess.FLAG,
+                    "--enable-native-access=ALL-UNNAMED",
                     // Can be left out: with it, datagrams are read without garbage.
                     "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
 
