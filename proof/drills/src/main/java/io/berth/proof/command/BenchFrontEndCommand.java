@@ -36,9 +36,8 @@ final class BenchFrontEndCommand extends ReportingCommand {
     @Option(
             names = "--warm-up",
             paramLabel = "TIME",
-            defaultValue = "2s",
-            description =
-                    "Load on each server before it is measured, four times that on Node functions (default: ${DEFAULT-VALUE}).")
+            defaultValue = "25s",
+            description = "Load on each server before it is measured (default: ${DEFAULT-VALUE}).")
     private Duration warmUp;
 
     @Option(

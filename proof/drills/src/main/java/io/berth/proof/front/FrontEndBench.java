@@ -42,6 +42,7 @@ public final class FrontEndBench extends Harness {
     private static final String SHARED = "Berth, Node function, 64 per sandbox";
     private static final String BARE = "bare Netty";
     private static final String OFFLINE = "serverless-offline";
+    private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
     private static final int CALLS_A_TURN = 1_000;
     private static final int OPEN_CONNECTIONS = 2_000;
     private static final long MIB = 1 << 20;
@@ -78,7 +79,8 @@ public final class FrontEndBench extends Harness {
         final Path scratch = Files.createTempDirectory("berth-bench-");
         own(() -> remove(scratch));
         final LocalClusterContext context = newCluster().records(false).workers(1).frontEnds(1);
-        start(context);
+        // As on hosts of their own. HTTP costs far more without the second compiler.
+        start(context.workerJvmOption(BOTH_COMPILERS).frontEndJvmOption(BOTH_COMPILERS));
         createFunction(provisioned(TENANT, "synthetic", Wrk.CONNECTIONS));
         subjects.put(SYNTHETIC, invocations(cluster().frontEnds().url(0), "synthetic"));
         final int port = new FreePorts().next();
@@ -175,10 +177,7 @@ public final class FrontEndBench extends Harness {
     private void warmUp(final Wrk wrk, final String subject) throws IOException {
         step("warming up " + subject);
         await(subject, () -> answers(subject));
-        // Node's sandboxes and threads start one by one.
-        wrk.callsPerSecond(
-                subjects.get(subject),
-                List.of(NODE, OFFLINE).contains(subject) ? 4 * warmUpS : warmUpS);
+        wrk.callsPerSecond(subjects.get(subject), warmUpS);
     }
 
     private void measureLatency() {

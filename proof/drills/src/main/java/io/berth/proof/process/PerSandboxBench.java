@@ -29,6 +29,11 @@ public final class PerSandboxBench extends Harness {
     private static final int MEMORY_MB = 128;
     private static final int WARM_UP_ROUNDS = 8;
 
+    /** Each process compiles for itself, after some thousand calls. */
+    private static final int WARM_UP_BURSTS = 200;
+
+    private static final byte[] NO_WAIT = {'0'};
+
     /** Microseconds, which is JSON too. */
     private static final byte[] WAIT = "100000".getBytes(StandardCharsets.US_ASCII);
 
@@ -91,7 +96,7 @@ public final class PerSandboxBench extends Harness {
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
             step("%d rounds to go", rounds - round);
             for (int i = 0; i < subjects.size(); i++) {
-                ms[i][Math.max(0, round)] = burstMs(subjects.get(i).name);
+                ms[i][Math.max(0, round)] = burstMs(subjects.get(i).name, WAIT);
             }
         }
         return IntStream.range(0, subjects.size())
@@ -131,7 +136,9 @@ public final class PerSandboxBench extends Harness {
         await(
                 "the sandboxes of " + name,
                 () -> operator().describeFunction(TENANT, name).idle() >= sandboxes);
-        burstMs(name);
+        for (int i = 0; i < WARM_UP_BURSTS; i++) {
+            burstMs(name, NO_WAIT);
+        }
         subjects.add(
                 new Subject(name, perSandbox, Math.max(0, privateBytes() - bytesBefore) >> 20));
     }
@@ -147,11 +154,11 @@ public final class PerSandboxBench extends Harness {
                 .sum();
     }
 
-    private double burstMs(final String name) {
+    private double burstMs(final String name, final byte[] wait) {
         final String function = TENANT + "/" + name;
         final long fromNs = System.nanoTime();
         for (final InvocationFuture call :
-                Stream.generate(() -> client.invoke(function, WAIT)).limit(calls).toList()) {
+                Stream.generate(() -> client.invoke(function, wait)).limit(calls).toList()) {
             if (!call.join().isOk()) {
                 throw new CheckFailed(call.join().toString());
             }
