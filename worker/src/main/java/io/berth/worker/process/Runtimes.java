@@ -155,6 +155,17 @@ final class Runtimes {
         return all;
     }
 
+    /** Those that the function's own options leave open: the command line would override them. */
+    static List<String> heapOptions(final String given, final int heapMb) {
+        if (given.matches("(?s).*-(Xmx|XX:MaxHeapSize=).*")) {
+            return List.of();
+        }
+        final String most = "-Xmx" + heapMb + "m";
+        return given.matches("(?s).*-(Xms|XX:InitialHeapSize=).*")
+                ? List.of(most)
+                : List.of("-Xms" + heapMb / 4 + "m", most);
+    }
+
     private static List<String> java(
             final SandboxSpec spec,
             final Manifest manifest,
@@ -170,9 +181,7 @@ final class Runtimes {
                                 own.interpreter.program().toString(),
                                 "-XX:-UsePerfData"));
         final String given = manifest.environment().getOrDefault("JAVA_TOOL_OPTIONS", "");
-        if (!given.contains("-Xm")) {
-            command.addAll(List.of("-Xms" + heapMb / 4 + "m", "-Xmx" + heapMb + "m"));
-        }
+        command.addAll(heapOptions(given, heapMb));
         if (!given.matches("(?s).*\\+Use\\w+GC\\b.*")) {
             command.add("-XX:+UseSerialGC");
         }
