@@ -1,5 +1,7 @@
 package io.berth.fuzz;
 
+import static io.berth.fuzz.TransferRig.OF_ONE_FUNCTION;
+import static io.berth.fuzz.TransferRig.SLOTS;
 import static io.berth.wire.PayloadLimits.INLINE;
 import static io.berth.wire.PayloadLimits.REASSEMBLY;
 import static io.berth.wire.PayloadLimits.WHOLE;
@@ -112,9 +114,9 @@ class TransferLimitsTest {
         rig = new TransferRig(REASSEMBLY);
         final byte[] largest = new byte[WHOLE];
         final List<Call> calls =
-                Stream.generate(() -> rig.call(largest, false, LONGEST)).limit(12).toList();
+                Stream.generate(() -> rig.call(largest, false, LONGEST)).limit(SLOTS).toList();
         assertEquals(10L * WHOLE, rig.settle());
-        assertEquals(12, rig.runs.size());
+        assertEquals(SLOTS, rig.runs.size());
 
         List.copyOf(rig.runs).forEach(run -> rig.end(run, true, largest));
         rig.settle();
@@ -138,6 +140,58 @@ class TransferLimitsTest {
         end(first, SMALL);
 
         assertEquals(WINDOW, second.taken);
+    }
+
+    @Test
+    void shouldLeaveRoomForLongResultsBesideAFunctionThatPauses() {
+        rig = new TransferRig(REASSEMBLY);
+        for (int i = 1; i <= OF_ONE_FUNCTION + 1; i++) {
+            rig.sandboxId = i;
+            call(false);
+            rig.write(begun(), new byte[WINDOW]);
+        }
+        assertEquals(WINDOW, begun().taken);
+        assertEquals(6 + 1, rig.runs.stream().filter(run -> run.taken > 0).count());
+
+        final Run next = rig.runs.get(6);
+        end(begun(), SMALL);
+        end(rig.runs.get(0), SMALL);
+        assertEquals(WINDOW, next.taken);
+    }
+
+    @Test
+    void shouldLeaveRoomForPayloadsBesideAFunctionWhoseUploadsAreSlow() {
+        final byte[] largest = new byte[WHOLE];
+        for (int i = 1; i <= OF_ONE_FUNCTION + 1; i++) {
+            rig.sandboxId = i;
+            rig.call(largest, false, LONGEST);
+            rig.step();
+            rig.toWorker.clear();
+        }
+        assertEquals((5 + 1L) * WHOLE, rig.worker.arrivingBytes());
+    }
+
+    @Test
+    void shouldCountAPayloadUntilItsSandboxHasReadItOrNeverWill() {
+        rig.borrows = true;
+        final byte[] largest = new byte[WHOLE];
+        for (int i = 1; i <= OF_ONE_FUNCTION; i++) {
+            rig.sandboxId = i;
+            rig.call(largest, false, LONGEST);
+        }
+        rig.settle();
+        final List<Run> first = List.copyOf(rig.runs);
+        assertEquals(5, first.size());
+
+        first.get(0).loan.take();
+        first.get(1).loan.open();
+        end(first.get(1), SMALL);
+        end(first.get(2), SMALL);
+        assertEquals(7, rig.worker.counts().begun);
+
+        first.get(1).loan.giveBack();
+        assertEquals(5L * WHOLE, rig.settle());
+        assertEquals(8, rig.worker.counts().begun);
     }
 
     @Test
@@ -169,6 +223,7 @@ class TransferLimitsTest {
 
     @Test
     void shouldUseTheMemoryOfAPayloadAgainOnlyWhenItsSandboxHasIt() {
+        rig.borrows = true;
         final byte[] first = new byte[WINDOW];
         first[0] = 1;
         rig.call(first, false, LONGEST);

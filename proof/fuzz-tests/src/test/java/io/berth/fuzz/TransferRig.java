@@ -40,6 +40,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class TransferRig {
     static final int SLOTS = 16;
 
+    /** Sandboxes above this have a function each. */
+    static final int OF_ONE_FUNCTION = 10;
+
     private static final long FOR_EVER_NS = 1L << 55;
 
     /** Every random number; so ids of transfers are near each other, and can be mixed up. */
@@ -77,6 +80,9 @@ final class TransferRig {
     long nowNs;
     int workerVersion = 2;
     int clientVersion = 2;
+
+    /** Whether sandboxes leave large payloads with the worker, until a test takes them. */
+    boolean borrows;
 
     /** Where calls are placed; 0: each request slot has its own. */
     long sandboxId;
@@ -119,6 +125,7 @@ final class TransferRig {
                     .registrationEpoch(1)
                     .commandNumber(id)
                     .sandboxId(id)
+                    .functionId(Math.max(id, OF_ONE_FUNCTION))
                     .sandboxSlots(1)
                     .kind(SandboxKind.SYNTHETIC);
             worker.onBalancerMessage(0, message, 0);
@@ -322,7 +329,7 @@ final class TransferRig {
             run.token = placement.token();
             run.attributes = input.attributes();
             run.payload = input.takePayload();
-            run.loan = input.lendPayload();
+            run.loan = borrows ? input.lendPayload() : null;
             runs.add(run);
         }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.berth.wire.CallAttributes;
 import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.SandboxSpec;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -46,7 +47,7 @@ final class RuntimeAnswers {
         return refusal(HttpResponseStatus.FORBIDDEN, "InvalidStateTransition", message);
     }
 
-    static FullHttpResponse event(final SandboxSpec spec, final Run run, final byte[] payload) {
+    static FullHttpResponse event(final SandboxSpec spec, final Run run, final ByteBuf payload) {
         final CallAttributes given = run.attributes();
         final FullHttpResponse answer = json(HttpResponseStatus.OK, payload);
         answer.headers()
@@ -82,12 +83,15 @@ final class RuntimeAnswers {
         return answer;
     }
 
-    /** The type is this whatever the body: the core of the official clients crashes without it. */
     private static FullHttpResponse json(final HttpResponseStatus status, final byte[] body) {
+        return json(status, Unpooled.wrappedBuffer(body));
+    }
+
+    /** The type is this whatever the body: the core of the official clients crashes without it. */
+    private static FullHttpResponse json(final HttpResponseStatus status, final ByteBuf body) {
         final FullHttpResponse answer =
-                new DefaultFullHttpResponse(
-                        HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(body));
-        answer.headers().add(TYPE, JSON).addInt(LENGTH, body.length);
+                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body);
+        answer.headers().add(TYPE, JSON).addInt(LENGTH, body.readableBytes());
         return answer;
     }
 

@@ -87,20 +87,22 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** Answers its request to {@code /next}. */
-    void deliver(final ProcessRun run, final byte[] payload) {
+    ChannelFuture deliver(final ProcessRun run, final ByteBuf payload) {
         isWaiting = false;
-        answer(RuntimeAnswers.event(session.spec(), run.run, payload))
-                .addListener(
-                        sent -> {
-                            if (!sent.isSuccess()) {
-                                session.cut(
-                                        run,
-                                        "Runtime.Unknown",
-                                        "Runtime did not take the event: " + sent.cause());
-                                close();
-                            }
-                        });
+        final ChannelFuture written =
+                answer(RuntimeAnswers.event(session.spec(), run.run, payload));
+        written.addListener(
+                sent -> {
+                    if (!sent.isSuccess()) {
+                        session.cut(
+                                run,
+                                "Runtime.Unknown",
+                                "Runtime did not take the event: " + sent.cause());
+                        close();
+                    }
+                });
         channel.flush();
+        return written;
     }
 
     void close() {

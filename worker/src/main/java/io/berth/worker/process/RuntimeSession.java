@@ -3,11 +3,13 @@ package io.berth.worker.process;
 import io.berth.isolation.Guest;
 import io.berth.isolation.GuestEnd;
 import io.berth.worker.process.ProcessRun.State;
+import io.berth.worker.protocol.PayloadLoan;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.RunLog;
 import io.berth.worker.sandbox.SandboxSpec;
 import io.berth.worker.sandbox.StartProblem;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -336,14 +338,26 @@ final class RuntimeSession {
             final ProcessRun run = queued.poll();
             // The worker may have stood still: past its limit the slot may be another's.
             if (run.interruption == null && run.run.remainingNs() > 0) {
-                final byte[] payload = run.run.takePayload();
+
                 requests = 0;
                 run.state = State.DELIVERED;
-                waiting.pop()
-                        .deliver(
-                                run,
-                                payload.length > 0 || isHandler ? payload : new byte[] {'{', '}'});
+                hand(run, waiting.pop());
             }
+        }
+    }
+
+    /** A large payload counts against the worker's budget until the runtime has read it. */
+    private void hand(final ProcessRun run, final RuntimeConnection to) {
+        final PayloadLoan loan = run.run.takeLoan();
+        if (loan == null) {
+            final byte[] payload = run.run.takePayload();
+            to.deliver(
+                    run,
+                    Unpooled.wrappedBuffer(
+                            payload.length > 0 || isHandler ? payload : new byte[] {'{', '}'}));
+        } else {
+            to.deliver(run, Unpooled.wrappedBuffer(loan.open(), 0, loan.length()))
+                    .addListener(sent -> loan.giveBack());
         }
     }
 

@@ -58,9 +58,15 @@ final class Arrival {
         return window.received() == length;
     }
 
-    /** It is over: whether nobody needs its bytes. */
-    boolean isSpent() {
-        return isWhole() && (loan == null || !loan.isOut());
+    /** It is over: whether its sandbox has yet to read its bytes. */
+    boolean isLent() {
+        return loan != null && loan.isOut();
+    }
+
+    /** Its run has ended without a look at the bytes that were lent. */
+    boolean isForsaken() {
+        return (slot.runningToken != run.token() || slot.sequence != run.sequence())
+                && !loan.isOpen();
     }
 
     /** Whether the other, under a later placement, can go on from here. */

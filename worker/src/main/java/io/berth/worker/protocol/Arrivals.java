@@ -155,12 +155,14 @@ final class Arrivals {
         return work;
     }
 
-    /** Memory goes to those that wait for it in the order in which they came. */
+    /**
+     * Memory goes to those that wait for it in the order in which they came, within their shares.
+     */
     private void allow(final long nowNs) {
-        isFull &= nowNs - fullNs < RETRY_NS;
+        isFull &= !memory.collectLoans() && nowNs - fullNs < RETRY_NS;
         for (int i = 0; i < underWay.size(); i++) {
             final Arrival arrival = underWay.get(i);
-            if (arrival.bytes == null && !isFull) {
+            if (arrival.bytes == null && !isFull && memory.isWithinShare(arrival)) {
                 isFull = !memory.provide(arrival);
                 fullNs = nowNs;
             }

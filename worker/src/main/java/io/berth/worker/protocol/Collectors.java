@@ -1,17 +1,17 @@
 package io.berth.worker.protocol;
 
 import io.berth.wire.PayloadLimits;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 
 /**
  * Runs that write parts for a caller who takes the result whole. One that gets long is held back
- * until there is room for the longest result, so that those which go on can always finish.
+ * until its function has room for the longest result, so that those which go on can always finish.
  */
 final class Collectors {
     private final SandboxRuntime runtime;
     private final ArrayList<Delivery> goingOn = new ArrayList<>();
-    private final ArrayDeque<Delivery> heldBack = new ArrayDeque<>();
+    private final ArrayList<Delivery> heldBack = new ArrayList<>();
+    private final Shares shares = new Shares();
 
     Collectors(final SandboxRuntime runtime) {
         this.runtime = runtime;
@@ -29,17 +29,32 @@ final class Collectors {
     }
 
     void onEnded(final Delivery parts) {
-        goingOn.remove(parts);
+        if (goingOn.remove(parts)) {
+            shares.add(parts.slot, -PayloadLimits.WHOLE);
+        }
         heldBack.remove(parts);
     }
 
-    int poll(final long roomBytes) {
+    /**
+     * Results of ended runs count half: the tails of slow streams are not to keep others waiting.
+     */
+    void onUndelivered(final RunSlot slot, final int moreBytes) {
+        shares.add(slot, moreBytes / 2);
+    }
+
+    int poll(final long budget) {
         int work = 0;
-        while (!heldBack.isEmpty() && (long) goingOn.size() * PayloadLimits.WHOLE <= roomBytes) {
-            final Delivery parts = heldBack.poll();
-            goingOn.add(parts);
-            take(parts, parts.untaken);
-            work++;
+        int next = 0;
+        while (next < heldBack.size()) {
+            if (shares.allowsMore(heldBack.get(next).slot, budget)) {
+                final Delivery parts = heldBack.remove(next);
+                goingOn.add(parts);
+                shares.add(parts.slot, PayloadLimits.WHOLE);
+                take(parts, parts.untaken);
+                work++;
+            } else {
+                next++;
+            }
         }
         return work;
     }

@@ -116,6 +116,7 @@ final class Deliveries {
             delivery.end = result;
             slot.output.undelivered++;
             bytes += delivery.bytes.length;
+            collectors.onUndelivered(slot, delivery.bytes.length);
             if (delivery.isConfirmed()) {
                 drop(delivery);
             }
@@ -129,6 +130,7 @@ final class Deliveries {
             delivery.end.delivery = null;
             delivery.slot.output.undelivered--;
             bytes -= delivery.bytes.length;
+            collectors.onUndelivered(delivery.slot, -delivery.bytes.length);
         }
     }
 
@@ -164,8 +166,7 @@ final class Deliveries {
             final Delivery delivery = underWay.get(turn);
             work += sendOffer(delivery) + sendChunk(nowNs, delivery);
         }
-        // Half of them: the tails of slow streams are not to keep all others waiting.
-        return work + collectors.poll(registration.settings.resultBudgetBytes() - bytes / 2);
+        return work + collectors.poll(registration.settings.resultBudgetBytes());
     }
 
     /** The newest go first: the others are further on their way. */

@@ -94,6 +94,13 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
         return Math.max(0, timeoutNs - elapsedNs());
     }
 
+    /** In place of {@link #takePayload}; null: it is a small one. */
+    public PayloadLoan takeLoan() {
+        final PayloadLoan taken = loan;
+        loan = null;
+        return taken;
+    }
+
     /** Once: an idle sandbox keeps no payload. */
     public byte[] takePayload() {
         final byte[] taken = loan == null ? payload : loan.take();

@@ -14,6 +14,7 @@ import io.berth.wire.CallAttributes;
 import io.berth.wire.ResultAttributes;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.Peers;
+import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.RunInputs;
 import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.sandbox.ActiveSandbox;
@@ -171,6 +172,7 @@ final class HostDriver implements SandboxListener {
                 final long timeoutNs) {
             final Call call = new Call(id, slot);
             calls.put(call.token, call);
+            call.input = RunInputs.of(payload.getBytes(UTF_8), attributes);
             host.run(
                     Peers.run(
                             id,
@@ -181,7 +183,7 @@ final class HostDriver implements SandboxListener {
                             new UnsafeBuffer(new byte[0]),
                             0,
                             0),
-                    RunInputs.of(payload.getBytes(UTF_8), attributes));
+                    call.input);
             return call;
         }
 
@@ -202,6 +204,7 @@ final class HostDriver implements SandboxListener {
         final ByteArrayOutputStream result = new ByteArrayOutputStream();
         ResultAttributes attributes = ResultAttributes.NONE;
         boolean isOver;
+        RunInput input;
         private final long sandboxId;
         private final int slot;
         private boolean isRead;

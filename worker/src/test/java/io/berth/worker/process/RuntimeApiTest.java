@@ -13,6 +13,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.ResultAttributes;
 import io.berth.worker.process.HostDriver.Box;
 import io.berth.worker.process.HostDriver.Call;
+import io.berth.worker.protocol.RunInputs;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.Run;
@@ -20,6 +21,8 @@ import io.berth.worker.sandbox.RunLog;
 import io.berth.worker.sandbox.SandboxSpec;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.InputStream;
 import java.util.List;
@@ -109,6 +112,25 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
         box.call("again");
         assertFalse(isFrozen);
         assertHas(read(runtime), "again");
+    }
+
+    @Test
+    void shouldGiveBackALargePayloadOnlyWhenItIsWritten() {
+        ask(runtime, NEXT);
+        final ChannelOutboundHandlerAdapter fullSocket =
+                new ChannelOutboundHandlerAdapter() {
+                    @Override
+                    public void flush(final ChannelHandlerContext context) {}
+                };
+        runtime.pipeline().addFirst(fullSocket);
+        final String payload = "x".repeat(100_000);
+        final Call call = box.started().send(payload);
+        assertEquals("", read(runtime));
+        assertTrue(RunInputs.isLent(call.input));
+
+        runtime.pipeline().remove(fullSocket).flush();
+        assertTrue(read(runtime).endsWith("\n" + payload));
+        assertFalse(RunInputs.isLent(call.input));
     }
 
     @Test

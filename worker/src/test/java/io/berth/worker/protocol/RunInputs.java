@@ -4,6 +4,7 @@ import io.berth.schemas.payload.BooleanType;
 import io.berth.schemas.payload.OpenRunDecoder;
 import io.berth.schemas.payload.OpenRunEncoder;
 import io.berth.wire.CallAttributes;
+import io.berth.wire.PayloadLimits;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,6 +25,9 @@ public final class RunInputs {
                 .traceId(attributes.traceId())
                 .clientContext(attributes.clientContext());
         final RunInput input = new RunInput();
+        if (payload.length <= PayloadLimits.INLINE) {
+            input.wrap(Peers.run(1, 0, 1, 1, 1, new UnsafeBuffer(payload), 0, payload.length));
+        }
         input.open =
                 new OpenRunDecoder()
                         .wrap(
@@ -31,7 +35,14 @@ public final class RunInputs {
                                 0,
                                 OpenRunDecoder.BLOCK_LENGTH,
                                 OpenRunDecoder.SCHEMA_VERSION);
-        input.transferred(new UnsafeBuffer(payload));
+        if (payload.length > PayloadLimits.INLINE) {
+            input.transferred(new UnsafeBuffer(payload));
+        }
         return input;
+    }
+
+    /** Whether its large payload still counts against the budget. */
+    public static boolean isLent(final RunInput input) {
+        return input.loan.isOut();
     }
 }
