@@ -5,7 +5,11 @@ import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,6 +42,7 @@ final class EntryPoints {
     private static final int MOST_NAMED = 4;
 
     private final EntryPoint given;
+    private final Map<String, ClassHead> classes = new TreeMap<>();
 
     /** By rank, the likeliest first. */
     private final SortedMap<Integer, Set<EntryPoint>> found = new TreeMap<>();
@@ -62,6 +67,7 @@ final class EntryPoints {
             archive.read(
                     name -> SCRIPT.matcher(name).matches() || OWN_CLASS.matcher(name).matches(),
                     search::look);
+            search.classes.keySet().forEach(search::lookAtClass);
         } else {
             search.findRuntime(archive);
         }
@@ -69,9 +75,11 @@ final class EntryPoints {
     }
 
     private void findRuntime(final Archive archive) throws IOException {
-        final String classFile = given.handler().replace('.', '/') + ".class";
+        final String className = given.handler().replace('.', '/');
+        final String classFile = className + ".class";
         if (archive.names().contains(classFile)) {
-            archive.read(classFile::equals, this::look);
+            archive.read(OWN_CLASS.asMatchPredicate().or(classFile::equals), this::look);
+            lookAtClass(className);
         }
         if (given.runtime() != null) {
             add(1, given);
@@ -85,7 +93,7 @@ final class EntryPoints {
     private void look(final String name, final byte[] content) {
         final String stem = name.substring(0, name.lastIndexOf('.'));
         if (name.endsWith(".class")) {
-            lookAtClass(stem.replace('/', '.'), new String(content, StandardCharsets.ISO_8859_1));
+            classes.put(stem, ClassHead.of(content));
             return;
         }
         final boolean isPython = name.endsWith(".py");
@@ -111,18 +119,30 @@ final class EntryPoints {
         }
     }
 
-    private void lookAtClass(final String name, final String bytes) {
-        if (hasConstant(bytes, BERTH) && hasConstant(bytes, "handle")) {
-            add(0, new EntryPoint(FunctionRuntime.HANDLER, name));
-        } else if (hasConstant(bytes, LAMBDA + "RequestHandler")
-                || hasConstant(bytes, LAMBDA + "RequestStreamHandler")) {
-            add(0, new EntryPoint(FunctionRuntime.JAVA, name));
+    private void lookAtClass(final String name) {
+        if (classes.getOrDefault(name, ClassHead.UNKNOWN).isAbstract()) {
+            return;
+        }
+        final Set<String> types = typesOf(name);
+        if (types.contains(BERTH)) {
+            add(0, new EntryPoint(FunctionRuntime.HANDLER, name.replace('/', '.')));
+        } else if (types.contains(LAMBDA + "RequestHandler")
+                || types.contains(LAMBDA + "RequestStreamHandler")) {
+            add(0, new EntryPoint(FunctionRuntime.JAVA, name.replace('/', '.')));
         }
     }
 
-    /** A class file has each name behind its length. */
-    private static boolean hasConstant(final String bytes, final String name) {
-        return bytes.contains("\0" + (char) name.length() + name);
+    /** The class and all that it inherits from, as far as the code shows it. */
+    private Set<String> typesOf(final String name) {
+        final Set<String> types = new HashSet<>();
+        final Deque<String> open = new ArrayDeque<>(Set.of(name));
+        while (!open.isEmpty()) {
+            final String type = open.pop();
+            if (types.add(type)) {
+                open.addAll(classes.getOrDefault(type, ClassHead.UNKNOWN).parents());
+            }
+        }
+        return types;
     }
 
     private void add(final int rank, final EntryPoint entry) {

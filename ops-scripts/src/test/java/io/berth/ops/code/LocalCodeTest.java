@@ -1,5 +1,6 @@
 package io.berth.ops.code;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,8 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,5 +142,31 @@ class LocalCodeTest {
         Files.setLastModifiedTime(all, FileTime.fromMillis(2_000));
 
         assertEquals("java shop.Cart", entry(project, null));
+    }
+
+    @Test
+    void shouldTakeTheSubclassOfAnAbstractHandler() throws IOException {
+        final Path classes =
+                compiled(
+                        "interface Till extends RequestHandler {} abstract class Base implements Till {} "
+                                + "class Cart extends Base { long sum = 1L << 40; Runnable pay = () -> {}; }");
+
+        assertEquals(
+                "java shop.Cart",
+                entry(new SourceTree(classes).pack(dir.resolve("shop.jar")).file(), null));
+    }
+
+    @Test
+    void shouldBearDamagedClassFiles() throws IOException {
+        final byte[] sound =
+                Files.readAllBytes(
+                        compiled("class Cart implements RequestHandler {}")
+                                .resolve("shop/Cart.class"));
+        final Random random = new Random(1);
+        for (int i = 0; i < 5_000; i++) {
+            final byte[] damaged = Arrays.copyOf(sound, 1 + random.nextInt(2 * sound.length));
+            damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
+            assertDoesNotThrow(() -> List.copyOf(ClassHead.of(damaged).parents()));
+        }
     }
 }
