@@ -926,6 +926,7 @@
     <field name="reason" id="8" type="RejectReason" description="NONE, or why there is nothing to list"/>
     <group name="qualifiers" id="9" dimensionType="groupSizeEncoding" description="the function itself, its versions, its aliases; as many as fit in 1 KiB">
       <field name="changedAtNs" id="10" type="int64" description="timestamp of the entry that deployed or set it; 0: not known"/>
+      <field name="madeAtRevision" id="19" type="int64" description="of an alias: the revision that its first SET_ALIAS named; else 0"/>
       <field name="version" id="11" type="int32" description="published version; 0: the function itself"/>
       <field name="secondVersion" id="12" type="int32" description="the version that gets a share of the calls; 0: none"/>
       <field name="secondWeight" id="13" type="int32" description="that share in millionths"/>

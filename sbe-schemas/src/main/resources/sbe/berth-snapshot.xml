@@ -491,6 +491,7 @@
     <field name="formerVersion" id="7" type="int32" description="the version that last had all its calls; -1: none"/>
     <field name="provisioned" id="10" type="int32" description="sandboxes kept started over its versions"/>
     <field name="changedAtNs" id="11" type="int64" description="timestamp of the entry that set it"/>
+    <field name="madeAtRevision" id="13" type="int64" description="revision of its function just before it was made"/>
     <data name="name" id="12" type="varString" description="its name"/>
   </sbe:message>
   <sbe:message name="SharedSandboxes" id="40" sinceVersion="2" description="What the records of sandboxes lack: those with several slots. While any is held, worth has a bit for each that is, and pooled is 3 if it takes further calls">

@@ -4,6 +4,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.VersionMessages.FunctionRoute;
 import io.berth.placement.state.AliasTable;
+import io.berth.placement.state.DeploymentTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.VersionIndex;
 import io.berth.schemas.protocol.RejectReason;
@@ -88,6 +89,7 @@ final class Aliases {
                 route(alias),
                 aliases.get(alias, AliasTable.PROVISIONED),
                 aliases.get(alias, AliasTable.CHANGED_AT_NS),
+                aliases.get(alias, AliasTable.MADE_AT_REVISION),
                 mayTake(alias, former(alias)));
     }
 
@@ -108,6 +110,10 @@ final class Aliases {
         aliases.set(alias, AliasTable.FUNCTION, base);
         aliases.set(alias, AliasTable.NAME, name);
         aliases.set(alias, AliasTable.VERSION, NONE);
+        aliases.set(
+                alias,
+                AliasTable.MADE_AT_REVISION,
+                state.deployments.get(index.deployment(base), DeploymentTable.REVISION));
         index.addAlias(alias);
         return point(alias, route);
     }

@@ -133,7 +133,7 @@ public final class VersionMessages {
             digest.add(nextVersion).add(formerCode).add(document);
             for (final Qualifier one : items) {
                 add(digest, one.route()).add(one.name()).add(one.provisioned());
-                digest.add(one.changedAtNs()).add(one.hasFormer());
+                digest.add(one.changedAtNs()).add(one.madeAtRevision()).add(one.hasFormer());
             }
         }
 
@@ -152,6 +152,7 @@ public final class VersionMessages {
             for (final Qualifier one : items) {
                 RecordFields.write(one.route(), to.next())
                         .changedAtNs(one.changedAtNs())
+                        .madeAtRevision(one.madeAtRevision())
                         .provisioned(one.provisioned())
                         .hasFormer(bool(one.hasFormer()))
                         .name(one.name());

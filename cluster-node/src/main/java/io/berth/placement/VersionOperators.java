@@ -27,7 +27,7 @@ import java.util.function.IntFunction;
  */
 final class VersionOperators {
     static final int PAGE_FIXED_BYTES = 65;
-    static final int QUALIFIER_FIXED_BYTES = 27;
+    static final int QUALIFIER_FIXED_BYTES = 35;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -175,6 +175,7 @@ final class VersionOperators {
                             Route.to(index.number(v)),
                             core.versions.ownProvisioned(v),
                             state.functions.get(v, FunctionTable.DEPLOYED_AT_NS),
+                            0,
                             core.versions.hasFormer(v)));
         }
         for (int a = index.aliasesOf.first(base); a != NONE; a = index.aliasesOf.next(a)) {

@@ -7,10 +7,17 @@ import java.util.regex.Pattern;
  *
  * @param provisioned sandboxes kept started for it; of a version, without those of aliases.
  * @param changedAtNs when it was deployed or set, since 1970; 0: not known.
+ * @param madeAtRevision of its function just before an alias was made, which tells it from earlier
+ *     ones of its name; 0 for a version.
  * @param hasFormer whether it can be rolled back.
  */
 public record Qualifier(
-        String name, Route route, int provisioned, long changedAtNs, boolean hasFormer) {
+        String name,
+        Route route,
+        int provisioned,
+        long changedAtNs,
+        long madeAtRevision,
+        boolean hasFormer) {
     /** The function itself, as it was last deployed. */
     public static final String LATEST = "$LATEST";
 

@@ -27,6 +27,9 @@ public final class AliasTable extends RecordTable {
     /** Timestamp of the entry that set it. */
     public static final LongColumn CHANGED_AT_NS = ROW.word("changedAtNs");
 
+    /** Revision of its function just before it was made. */
+    public static final LongColumn MADE_AT_REVISION = ROW.word("madeAtRevision");
+
     /** Its name. */
     public static final TextColumn NAME = ROW.text("name");
 

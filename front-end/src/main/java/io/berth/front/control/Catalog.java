@@ -60,18 +60,24 @@ final class Catalog {
     }
 
     StoredFunction read(final FunctionName name) {
+        final FunctionVersions versions = versionsOf(name);
+        return StoredFunction.of(name, versions, documents.notes(versions));
+    }
+
+    /**
+     * Does without notes that are lost. No change may build on that: a node that is down may have
+     * them.
+     */
+    StoredFunction readForList(final FunctionName name) {
+        final FunctionVersions versions = versionsOf(name);
+        return StoredFunction.of(name, versions, documents.notesUnlessLost(versions));
+    }
+
+    private FunctionVersions versionsOf(final FunctionName name) {
         if (!NameText.isPossible(name.name())) {
             throw name.notFound();
         }
-        final FunctionVersions versions =
-                cell.ask(admin -> admin.versions().read(name.tenant(), name.name()));
-        // Notes of what was deleted go with the next change.
-        return new StoredFunction(
-                name,
-                versions,
-                documents
-                        .notes(versions)
-                        .retain(versions.qualifiers().stream().map(Qualifier::name).toList()));
+        return cell.ask(admin -> admin.versions().read(name.tenant(), name.name()));
     }
 
     /** Of the version that the qualifier leads to first. */
@@ -126,7 +132,9 @@ final class Catalog {
     }
 
     void delete(final FunctionName name) {
-        read(name).existing();
+        if (!versionsOf(name).exists()) {
+            throw name.notFound();
+        }
         finish(name, cell.ask(admin -> admin.deleteFunction(name.tenant(), name.name())));
     }
 

@@ -227,7 +227,8 @@ final class ConcurrencyRoutes {
                 .put(
                         "TotalCodeSize",
                         functions.stream()
-                                .mapToLong(one -> Configuration.read(catalog, one).codeSize())
+                                .mapToLong(
+                                        one -> Configuration.readForList(catalog, one).codeSize())
                                 .sum())
                 .put(
                         "FunctionCount",

@@ -40,7 +40,7 @@ final class Configuration {
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSZ").withZone(ZoneOffset.UTC);
 
-    /** Null: it is new, or runs in no process. */
+    /** Null: it is new, runs in no process, or is listed without one. */
     private final Manifest manifest;
 
     private final ObjectNode kept;
@@ -76,11 +76,13 @@ final class Configuration {
     }
 
     static Configuration read(final Catalog catalog, final StoredFunction function) {
-        return read(catalog, catalog.describe(function).settings());
+        final FunctionSettings settings = catalog.describe(function).settings();
+        return new Configuration(settings, catalog.documents.manifest(settings));
     }
 
-    static Configuration read(final Catalog catalog, final FunctionSettings settings) {
-        return new Configuration(settings, catalog.documents.manifest(settings));
+    /** One lost manifest is not to spoil a whole list. */
+    static Configuration readForList(final Catalog catalog, final FunctionSettings settings) {
+        return new Configuration(settings, catalog.documents.manifestUnlessLost(settings));
     }
 
     FunctionSettings settings() {

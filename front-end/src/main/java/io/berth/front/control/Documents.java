@@ -41,15 +41,32 @@ final class Documents {
 
     /** Null where the function runs in no process. */
     Manifest manifest(final FunctionSettings function) {
+        return access(() -> manifestOf(function));
+    }
+
+    /** Also null where no node has a sound one. */
+    Manifest manifestUnlessLost(final FunctionSettings function) {
+        return unlessLost(() -> manifestOf(function), null);
+    }
+
+    private Manifest manifestOf(final FunctionSettings function) throws IOException {
         return function.kind() == SandboxKind.PROCESS
-                ? access(() -> Manifest.parse(get(function.tenant(), function.code())))
+                ? Manifest.parse(get(function.tenant(), function.code()))
                 : null;
     }
 
     ObjectNode notes(final FunctionVersions function) {
+        return access(() -> notesOf(function));
+    }
+
+    ObjectNode notesUnlessLost(final FunctionVersions function) {
+        return unlessLost(() -> notesOf(function), Json.object());
+    }
+
+    private ObjectNode notesOf(final FunctionVersions function) throws IOException {
         return function.document().isEmpty()
                 ? Json.object()
-                : objectOf(access(() -> get(function.tenant(), function.document())));
+                : objectOf(get(function.tenant(), function.document()));
     }
 
     /** Any owner of the tenant can store any bytes: what is no object counts as empty. */
@@ -100,6 +117,19 @@ final class Documents {
         } catch (final BadCode ex) {
             throw LambdaError.invalidParameter(ex.getMessage());
         } catch (final IOException ex) {
+            throw failure(ex);
+        }
+    }
+
+    private static <T> T unlessLost(final Access<T> access, final T otherwise) {
+        try {
+            return access.run();
+        } catch (final BadCode ex) {
+            return otherwise;
+        } catch (final IOException ex) {
+            if (ControlException.is(ex, ControlException.NOT_FOUND)) {
+                return otherwise;
+            }
             throw failure(ex);
         }
     }

@@ -244,24 +244,26 @@ final class FunctionRoutes {
                             read.computeIfAbsent(
                                             parts[0],
                                             name ->
-                                                    catalog.read(
+                                                    catalog.readForList(
                                                             FunctionName.parse(
                                                                     request.caller(), name, null)))
                                     .as(withVersions ? parts[1] : null);
                     return function.exists()
-                            ? Configuration.read(catalog, one).listed(function)
+                            ? Configuration.readForList(catalog, one).listed(function)
                             : null;
                 });
     }
 
     private Response versions(final Request request) {
-        final StoredFunction function = catalog.read(FunctionName.of(request)).existing();
+        final StoredFunction function = catalog.readForList(FunctionName.of(request)).existing();
         return Pages.of(
                 request,
                 "Versions",
                 function.versions().versions().stream().map(one -> function.as(one.name())),
                 one -> Pages.keyOf(one.name().inCell()),
-                one -> Configuration.read(catalog, one).listed(one));
+                one ->
+                        Configuration.readForList(catalog, catalog.describe(one).settings())
+                                .listed(one));
     }
 
     private Response delete(final Request request) {

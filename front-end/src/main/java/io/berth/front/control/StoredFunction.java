@@ -19,6 +19,24 @@ import java.util.UUID;
  */
 record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode notes) {
     private static final String REVISION = "Revision";
+    private static final String MADE = "MadeAtRevision";
+
+    /**
+     * Without the notes of what was deleted, even if its name is back: {@code berth} edits no
+     * notes. They go with the next change.
+     */
+    static StoredFunction of(
+            final FunctionName name, final FunctionVersions versions, final ObjectNode notes) {
+        final List<String> current =
+                versions.qualifiers().stream()
+                        .filter(
+                                one ->
+                                        notes.path(one.name()).path(MADE).asLong()
+                                                == one.madeAtRevision())
+                        .map(Qualifier::name)
+                        .toList();
+        return new StoredFunction(name, versions, notes.retain(current));
+    }
 
     StoredFunction as(final String qualifier) {
         return new StoredFunction(name.withQualifier(qualifier), versions, notes);
@@ -57,7 +75,10 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
 
     /** The notes of the qualifier, to be changed. */
     ObjectNode edit() {
-        return notes.withObjectProperty(key());
+        final ObjectNode own = notes.withObjectProperty(key());
+        return Qualifier.isAlias(key())
+                ? own.put(MADE, exists() ? qualifier().madeAtRevision() : versions.revision())
+                : own;
     }
 
     /** As {@link #edit}, with another revision id. */

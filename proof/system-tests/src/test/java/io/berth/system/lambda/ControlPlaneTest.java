@@ -12,9 +12,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionSettings;
+import io.berth.client.FunctionVersions;
 import io.berth.front.http.Json;
 import io.berth.ops.Await;
 import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.wire.Route;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -177,6 +179,52 @@ class ControlPlaneTest {
         assertEquals(List.of(11, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11), memories);
         assertEquals(9, ask("PUT <it>/configuration {Timeout:9}").path("Timeout").asInt());
         assertEquals(400, send("PUT <it>/code {ZipFile:'<other>'}").join().statusCode());
+    }
+
+    @Test
+    void shouldKeepTheUrlOfAnAliasThatBerthMovesButNotOfOneThatItMakesAgain() {
+        ask("POST <functions> {<new>,Publish:true}");
+        ask("POST <it>/aliases {Name:'live',FunctionVersion:'1',Description:'old'}");
+        final String url =
+                ask("POST <url>?Qualifier=live {AuthType:'NONE'}").path("FunctionUrl").asText();
+        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+            final Supplier<FunctionVersions> read =
+                    () -> admin.versions().read("default", function);
+            assertTrue(admin.versions().setAlias(read.get(), "live", Route.to(0)).isDone());
+            ask("GET <url>?Qualifier=live");
+            admin.versions().delete(read.get(), read.get().find("live"));
+            admin.versions().setAlias(read.get(), "live", Route.to(1));
+        }
+        assertEquals(403, send("GET " + URI.create(url).getPath()).join().statusCode());
+        assertEquals("", ask("GET <it>/aliases/live").path("Description").asText());
+        ask("POST <url>?Qualifier=live {AuthType:'AWS_IAM'}");
+        assertEquals("AWS_IAM", ask("GET <url>?Qualifier=live").path("AuthType").asText());
+    }
+
+    @Test
+    void shouldListAndDeleteAFunctionWhoseFilesNoNodeHas() {
+        final String lost = "0".repeat(64);
+        ask("POST <functions> {<new>}");
+        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+            admin.versions()
+                    .deploy(
+                            admin.versions().read("default", function).withDocument(lost),
+                            admin.describeFunction("default", function)
+                                    .settings()
+                                    .with(s -> s.code = lost));
+        }
+        assertEquals(500, send("POST <tags> {Tags:{k:'v'}}").join().statusCode());
+        assertEquals(0, ask("GET <it>/versions").requiredAt("/Versions/0/CodeSize").asInt());
+        final List<String> names = new ArrayList<>();
+        String marker = "";
+        do {
+            final JsonNode page = ask("GET <functions>?Marker=" + marker);
+            names.addAll(page.findValuesAsText("FunctionName"));
+            marker = page.path("NextMarker").asText();
+        } while (!marker.isEmpty());
+        assertTrue(names.contains(function), names::toString);
+        ask("DELETE <it>");
+        assertEquals(404, send("GET <it>").join().statusCode());
     }
 
     @Test
