@@ -8,19 +8,11 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** SHA-256 and its HMAC. */
+/** The HMAC of SHA-256. */
 final class Hashes {
     private static final String HMAC = "HmacSHA256";
 
     private Hashes() {}
-
-    static String sha256Hex(final byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (final GeneralSecurityException ex) {
-            throw new IllegalStateException(ex);
-        }
-    }
 
     /** Each text is signed with what the one before it has given. */
     static String hmacChainHex(final String secret, final String... texts) {

@@ -3,6 +3,7 @@ package io.berth.front.access;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.control.Sha256;
 import io.berth.front.http.Request;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ record Signature(
                         ALGORITHM,
                         request.header(DATE),
                         String.join("/", day, region, service, END),
-                        Hashes.sha256Hex(canonical(request).getBytes(ISO_8859_1)));
+                        Sha256.of(canonical(request).getBytes(ISO_8859_1)));
         return Hashes.areEqual(
                 Hashes.hmacChainHex("AWS4" + secret, day, region, service, END, signed), value);
     }
@@ -84,7 +85,7 @@ record Signature(
                 query(request.query()),
                 headers,
                 signedHeaders,
-                Hashes.sha256Hex(request.body()));
+                Sha256.of(request.body()));
     }
 
     /** Clients encode the encoded path once more, and leave empty segments out. */

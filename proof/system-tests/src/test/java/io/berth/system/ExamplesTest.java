@@ -2,7 +2,6 @@ package io.berth.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.code.Archive;
 import io.berth.code.FileTrees;
@@ -56,13 +55,6 @@ class ExamplesTest {
         assertTrue(text.contains(part), text);
     }
 
-    private static void needs(final String program) {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(":"))
-                        .anyMatch(path -> Files.isExecutable(Path.of(path, program))),
-                program + " is not installed");
-    }
-
     /** A copy of an example, after its own tests have passed and said so. */
     private Path tested(final String example, final String verdict, final String... command)
             throws Exception {
@@ -91,7 +83,7 @@ class ExamplesTest {
 
     @Test
     void shouldRunPythonAndShowItsLogAndErrors() throws Exception {
-        needs("python3");
+        Installed.program("python3");
         final Path code = tested("python", "Ran 2 tests", "python3", "-m", "unittest");
 
         assertEquals("{words:3,top:{a:2,b:1}}", result("run", code, "{\"text\": \"a b A\"}"));
@@ -107,7 +99,7 @@ class ExamplesTest {
 
     @Test
     void shouldRunNodeAndChangeOnlyWhatIsGiven() throws Exception {
-        needs("node");
+        Installed.program("node");
         final Path code = tested("node", "pass 2", "node", "--test");
         final Path env =
                 Files.writeString(dir.resolve("env"), "BASE_URL=x://file/\r\nTOKEN=hush\r\n");
@@ -131,7 +123,7 @@ class ExamplesTest {
 
     @Test
     void shouldRunAShellScriptAlsoFromABackup() throws Exception {
-        needs("curl");
+        Installed.program("curl");
         final String checksum = result("run", tested("shell", "sha256", "./test.sh"), "abc");
         assertHas(checksum, "{bytes:3,sha256:ba7816bf");
 
@@ -188,7 +180,7 @@ class ExamplesTest {
 
     @Test
     void shouldRunAgainOnEachChangeAlsoAfterAMistake() throws Exception {
-        needs("python3");
+        Installed.program("python3");
         final Path file = dir.resolve("live.py");
         final ByteArrayOutputStream said = new ByteArrayOutputStream();
         final PrintStream to = new PrintStream(said, true);

@@ -2,7 +2,6 @@ package io.berth.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionInfo;
@@ -16,7 +15,6 @@ import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.process.ProcessFunctions;
-import io.berth.worker.process.ProcessSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +45,7 @@ class PerSandboxTest {
 
     @Test
     void shouldAnswerACancelAtOnceAndKeepItsSlotUntilTheProcessEnds() {
-        assumeFalse(ProcessSettings.onPath("python3").isEmpty(), "python3 is not installed");
+        Installed.program("python3");
         try (Harness cell = new Harness(step -> {})) {
             final LocalCluster cluster = cell.start(new LocalClusterContext().nodes(1).workers(1));
             final AdminSession operator = cell.operator();

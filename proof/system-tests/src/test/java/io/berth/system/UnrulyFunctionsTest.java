@@ -18,7 +18,6 @@ import io.berth.isolation.Launchers;
 import io.berth.isolation.Protection;
 import io.berth.ops.Await;
 import io.berth.ops.cluster.LocalCluster;
-import io.berth.worker.process.ProcessSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +55,7 @@ class UnrulyFunctionsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(!ProcessSettings.onPath("python3").isEmpty(), "python3 is not installed");
+        Installed.program("python3");
         for (final Protection protection : Launchers.examine(IsolationSettings.defaults())) {
             assumeTrue(protection.isComplete(), protection.found());
         }

@@ -1,7 +1,6 @@
 package io.berth.system.lambda;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import io.berth.system.Installed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -9,8 +8,6 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** HAProxy before front ends, set up as the manual says. */
 final class HaProxy implements AutoCloseable {
@@ -54,13 +51,7 @@ final class HaProxy implements AutoCloseable {
 
     /** Skips the test where there is none. */
     static String program() {
-        final Optional<Path> found =
-                Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":"))
-                        .map(directory -> Path.of(directory, "haproxy"))
-                        .filter(Files::isExecutable)
-                        .findFirst();
-        assumeTrue(found.isPresent(), "haproxy is not installed");
-        return found.get().toString();
+        return Installed.program("haproxy");
     }
 
     String url() {

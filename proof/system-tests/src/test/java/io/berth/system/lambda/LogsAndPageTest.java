@@ -14,18 +14,17 @@ import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.cluster.Signal;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
+import io.berth.system.Installed;
 import io.berth.wire.Identity;
 import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -130,7 +129,7 @@ class LogsAndPageTest {
         assumeTrue(
                 Files.exists(Path.of("../../node_modules/playwright-core")),
                 "playwright-core is missing: npm ci");
-        program("python3");
+        Installed.program("python3");
         berth(
                 0,
                 "functions create talk --reserved 2 --bookings off --timeout 60s --code",
@@ -141,9 +140,9 @@ class LogsAndPageTest {
         final int leader = cell.cluster().awaitLeader(Harness.LIMIT);
         final ProcessBuilder visitor =
                 new ProcessBuilder(
-                        program("node"),
+                        Installed.program("node"),
                         FILES.resolve("visit.mjs").toString(),
-                        program("chromium"),
+                        Installed.program("chromium"),
                         cell.url(0),
                         tickets.get(0),
                         tickets.get(1),
@@ -197,17 +196,6 @@ class LogsAndPageTest {
                         .filter(line -> !line.startsWith("berth: "))
                         .sorted()
                         .toList());
-    }
-
-    /** The test is skipped where it is missing. */
-    private static String program(final String name) {
-        final Optional<Path> found =
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .map(directory -> Path.of(directory, name))
-                        .filter(Files::isExecutable)
-                        .findFirst();
-        assumeTrue(found.isPresent(), name + " is missing");
-        return found.get().toString();
     }
 
     /** Returns the file of the key. */
