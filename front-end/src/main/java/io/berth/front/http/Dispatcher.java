@@ -45,7 +45,7 @@ final class Dispatcher {
      */
     void dispatch(final Request request, final Upload upload, final Consumer<Response> answer) {
         traffic.running.incrementAndGet();
-        request.body(upload.whole());
+        request.body(upload);
         start(request)
                 .whenComplete(
                         (response, failure) -> {

@@ -34,6 +34,7 @@ public final class Request {
     private Route route;
     private String[] segments;
     private byte[] body = NOTHING;
+    private Upload upload;
     private Caller caller;
 
     Request(final HttpRequest head, final InetSocketAddress peer, final Gate gate) {
@@ -131,8 +132,17 @@ public final class Request {
         return body;
     }
 
-    void body(final byte[] bytes) {
-        body = bytes;
+    void body(final Upload whole) {
+        upload = whole;
+        body = whole.whole();
+    }
+
+    /**
+     * Takes room, until the answer, for what a route has made of the body. Refuses where there is
+     * none.
+     */
+    public void countCopy(final int length) {
+        upload.countCopy(length);
     }
 
     /** The body, which must be a JSON object or empty. */

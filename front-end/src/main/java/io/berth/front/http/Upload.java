@@ -11,6 +11,7 @@ final class Upload {
     private byte[] bytes = {};
     private int length;
     private int reserved;
+    private int copied;
 
     /**
      * @param announced its Content-Length; -1: it has none.
@@ -35,15 +36,24 @@ final class Upload {
         check(needed);
         if (needed > reserved) {
             final int grown = (int) Math.max(needed, Math.min(expected, 4L * reserved));
-            if (traffic.isHalfFull(grown) || !traffic.reserve(reserved, grown)) {
-                throw LambdaError.busy(
-                        "large requests and answers take all of berth.front.body.memory");
-            }
+            reserve(reserved, grown);
             reserved = grown;
             bytes = Arrays.copyOf(bytes, grown);
         }
         part.readBytes(bytes, length, needed - length);
         length = needed;
+    }
+
+    void countCopy(final int copyLength) {
+        reserve(copied, copied + copyLength);
+        copied += copyLength;
+    }
+
+    private void reserve(final int oldLength, final int newLength) {
+        if (traffic.isHalfFull(newLength) || !traffic.reserve(oldLength, newLength)) {
+            throw LambdaError.busy(
+                    "large requests and answers take all of berth.front.body.memory");
+        }
     }
 
     int length() {
@@ -59,5 +69,6 @@ final class Upload {
 
     void release() {
         traffic.release(reserved);
+        traffic.release(copied);
     }
 }

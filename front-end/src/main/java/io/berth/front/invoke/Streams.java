@@ -1,5 +1,6 @@
 package io.berth.front.invoke;
 
+import io.berth.client.ResultStream;
 import io.berth.front.http.LambdaError;
 import io.berth.wire.PayloadLimits;
 import java.util.concurrent.CompletableFuture;
@@ -29,15 +30,23 @@ public final class Streams {
         }
         return CompletableFuture.completedFuture(call)
                 .thenCompose(invoker::stream)
+                .thenApply(stream -> withRoom(stream, shares))
                 .whenComplete(
-                        (stream, failure) -> {
+                        (result, failure) -> {
                             if (failure != null) {
                                 room.release(shares);
                             }
                         })
-                .thenCompose(
-                        stream ->
-                                new StreamedResult(stream, () -> room.release(shares))
-                                        .begin(call.function()));
+                .thenCompose(result -> result.begin(call.function()));
+    }
+
+    /** The stream of an earlier attempt is here all at once, and is copied to be sent. */
+    private StreamedResult withRoom(final ResultStream stream, final int shares) {
+        final int more = stream.result().isDone() ? 2 * stream.available() / BYTES_EACH : 0;
+        if (!room.tryAcquire(more)) {
+            throw LambdaError.resultLost(
+                    "streams that are not read yet take all of berth.front.body.memory.");
+        }
+        return new StreamedResult(stream, () -> room.release(shares + more));
     }
 }

@@ -99,6 +99,7 @@ public final class UrlRoutes {
             throw LambdaError.tooLarge(
                     "The request has more than " + PayloadLimits.WHOLE + " bytes as an event.");
         }
+        request.countCopy(event.length);
         // No SDK's identity: by it a stranger could ask for the result of another call.
         final Invocation call =
                 new Invocation(

@@ -3,6 +3,8 @@ package io.berth.front.invoke;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,6 +28,7 @@ import java.net.URLEncoder;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -245,5 +248,37 @@ class InvokeRoutesTest {
         assertEquals(429, served.ask(stream, "1" + " ".repeat(1 << 20)).status());
         assertEquals(409, served.ask(stream, "1").status());
         assertEquals(409, served.ask(stream, "1").status());
+    }
+
+    @Test
+    void shouldCountAllOfAReplayedStream() {
+        final Invoker replaying =
+                new Invoker() {
+                    @Override
+                    public CompletableFuture<InvocationResult> invoke(final Invocation call) {
+                        throw new AssertionError("it is a stream");
+                    }
+
+                    @Override
+                    public CompletableFuture<ResultStream> stream(final Invocation call) {
+                        return CompletableFuture.completedFuture(
+                                ResultStream.of(new byte[2 << 20], result));
+                    }
+                };
+        final Streams streams = new Streams(replaying, 6 << 20);
+        final Invocation call =
+                new Invocation(
+                        new FunctionName("t", "", "f", null),
+                        new byte[0],
+                        InvokeOptions.defaults(),
+                        "id",
+                        2);
+        for (int i = 0; i < 3; i++) {
+            final StreamedResult unread = streams.open(call).join();
+            assertInstanceOf(
+                    LambdaError.class,
+                    assertThrows(CompletionException.class, streams.open(call)::join).getCause());
+            unread.abandon();
+        }
     }
 }

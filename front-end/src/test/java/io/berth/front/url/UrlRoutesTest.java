@@ -14,6 +14,7 @@ import io.berth.client.protocol.EndReason;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Caller;
 import io.berth.front.http.Gate;
+import io.berth.front.http.HttpLimits;
 import io.berth.front.http.Json;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Request;
@@ -44,11 +45,12 @@ class UrlRoutesTest implements Invoker, Gate {
     private volatile UrlSettings settings = new UrlSettings(true, false, Json.object());
     private volatile String result = "1";
     private volatile EndReason refusal = EndReason.NONE;
+    private final Routes routes = new Routes();
     private Served served;
 
     @BeforeEach
     void serve() throws IOException {
-        final Routes routes = new Routes();
+
         new UrlRoutes(
                         new UrlDirectory(url -> settings),
                         this,
@@ -168,6 +170,17 @@ class UrlRoutesTest implements Invoker, Gate {
             throws IOException {
         result = returned;
         assertEquals(answer.replace('\'', '"'), served.ask("GET " + URL, "").summary());
+    }
+
+    @Test
+    void shouldCountTheEventAsBodyMemoryUntilTheAnswer() throws IOException {
+        served.close();
+        served = new Served(routes, this, new HttpLimits(100, 100_000, Served.ROOMY.idleNs()));
+        assertEquals(429, served.ask("PUT " + URL, "x".repeat(45_000)).status());
+        assertEquals(List.of(), calls);
+        for (int i = 0; i < 3; i++) {
+            assertEquals(200, served.ask("PUT " + URL, "x".repeat(30_000)).status());
+        }
     }
 
     @Test
