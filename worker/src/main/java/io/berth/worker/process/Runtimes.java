@@ -84,6 +84,12 @@ final class Runtimes {
                     List.of(),
                     spec.memoryMb());
         }
+        final String className = manifest.handler().split("::", 2)[0];
+        if (runtime == FunctionRuntime.JAVA
+                && HandlerClass.isMissing(code.directory(), className)) {
+            throw new NoEntryPoint(
+                    "the code has no class " + className + " at its top, in *.jar or in lib/*.jar");
+        }
         final Installed own =
                 installed.containsKey(runtime) ? installed.get(runtime) : install(runtime);
         final String program = own.interpreter.program().toString();
@@ -202,9 +208,8 @@ final class Runtimes {
         } else {
             command.addAll(
                     List.of(
-                            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", // as in the
-                            // worker, for
-                            // Berth's client
+                            // As in the worker, for Berth's client.
+                            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                             "-cp",
                             own.bootstrap + ":.:*:lib/*",
                             HandlerBootstrap.class.getName(),

@@ -231,6 +231,7 @@ class RuntimesTest extends RealProcesses {
         NODE     | f.h | f.js      | exports.g = 1         | HandlerNotFound: f.h is undefined
         NODE     | g.h | f.js      | exports.h = 1         | Cannot find module 'g'
         HANDLER  | a.B | f.txt     | text                  | ClassNotFoundException: a.B
+        JAVA     | a.B | f.txt     | text                  | the code has no class a.B
         PROVIDED | f   | f.sh      | true                  | no file 'bootstrap'
         PROVIDED | f   | bootstrap | #!/bin/sh\\r\\ntrue   | save it with LF
         PROVIDED | f   | bootstrap | \uFEFF#!/bin/sh       | byte order mark
