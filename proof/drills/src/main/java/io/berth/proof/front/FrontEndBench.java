@@ -9,6 +9,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.CodeClient;
 import io.berth.code.Deployment;
+import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
 import io.berth.ops.CheckFailed;
@@ -24,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ public final class FrontEndBench extends Harness {
     /** What was measured. */
     public List<Target> run() throws IOException {
         final Path scratch = Files.createTempDirectory("berth-bench-");
-        own(() -> remove(scratch));
+        own(() -> FileTrees.delete(scratch));
         final LocalClusterContext context = newCluster().records(false).workers(1).frontEnds(1);
         // As on hosts of their own. HTTP costs far more without the second compiler.
         start(context.workerJvmOption(BOTH_COMPILERS).frontEndJvmOption(BOTH_COMPILERS));
@@ -107,15 +107,6 @@ public final class FrontEndBench extends Harness {
         }
         measureRates(wrk);
         return targets;
-    }
-
-    /** Follows no link: one leads to the user's packages. */
-    private static void remove(final Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     private static URI invocations(final String base, final String function) {
