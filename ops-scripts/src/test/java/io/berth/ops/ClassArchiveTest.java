@@ -22,6 +22,7 @@ class ClassArchiveTest {
               case $option in
                 -XX:DumpLoadedClassList=*) echo java/lang/Object >"${option#*=}" ;;
                 -XX:SharedArchiveFile=*) echo made >>"$(dirname "$0")/made"; echo x >"${option#*=}" ;;
+                --enable-native-access=*) printf native ;;
               esac
             done
             """;
@@ -37,7 +38,7 @@ class ClassArchiveTest {
         javaHome = directory.resolve("java");
         Files.writeString(lib.resolve("a.jar"), "a");
         Files.createDirectories(javaHome.resolve("bin"));
-        Files.writeString(javaHome.resolve("release"), "JAVA_VERSION=\"25\"");
+        Files.writeString(javaHome.resolve("release"), "JAVA_VERSION=\"25\"\n");
         final Path java = Files.writeString(javaHome.resolve("bin").resolve("java"), JAVA);
         assertTrue(java.toFile().setExecutable(true));
     }
@@ -69,6 +70,20 @@ class ClassArchiveTest {
         assertEquals(1, made());
     }
 
+    /** Else a newer Java puts four lines of warnings above the report. */
+    @Test
+    void shouldLetTheDoctorLoadNativeCode() throws Exception {
+        final ProcessBuilder builder =
+                new ProcessBuilder(
+                        "/bin/bash",
+                        "-euc",
+                        "cp -R src/main/dist/bin \"$0\"; bash \"$0/bin/berth\" doctor",
+                        directory.toString());
+        builder.environment().put("BERTH_JAVA_HOME", javaHome.toString());
+
+        assertEquals("native", outputOf(builder));
+    }
+
     private Path archive() throws Exception {
         final ProcessBuilder builder =
                 new ProcessBuilder(
@@ -79,13 +94,17 @@ class ClassArchiveTest {
                         javaHome.toString(),
                         lib.toString(),
                         lib + "/a.jar");
+        return Path.of(outputOf(builder));
+    }
+
+    private String outputOf(final ProcessBuilder builder) throws Exception {
         builder.environment().put("XDG_CACHE_HOME", directory.resolve("cache").toString());
         final Process process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
         final String said =
                 new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(process.waitFor(30, TimeUnit.SECONDS));
         assertEquals(0, process.exitValue(), said);
-        return Path.of(said);
+        return said;
     }
 
     private long made() throws IOException {
