@@ -65,6 +65,7 @@ public final class InvokeTool {
             byte[] result,
             long resultBytes,
             int version,
+            String errorType,
             String logTail) {
         /** Whether the function ran and returned. */
         public boolean returned() {
@@ -198,6 +199,7 @@ public final class InvokeTool {
                 outcome.resultBytes(),
                 resultBytes,
                 outcome.version(),
+                outcome.attributes().errorType(),
                 new String(outcome.attributes().logTail(), StandardCharsets.UTF_8));
     }
 

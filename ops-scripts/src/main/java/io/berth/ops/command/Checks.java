@@ -3,12 +3,21 @@ package io.berth.ops.command;
 import io.berth.ops.UserError;
 import io.berth.ops.cluster.Signal;
 import io.berth.wire.Drafts;
+import java.nio.file.Path;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Values of options that are out of range end in one line. */
 public final class Checks {
     private Checks() {}
+
+    /** Null is what was not given. */
+    static void onePayload(final String argument, final String text, final Path file) {
+        check(
+                Stream.of(argument, text, file).filter(Objects::nonNull).count() <= 1,
+                "give only one of PAYLOAD, --payload and --payload-file");
+    }
 
     /** Throws the line unless the condition holds. */
     public static void check(final boolean holds, final String message) {

@@ -14,6 +14,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code berth invoke}. */
 @Command(
@@ -28,6 +29,13 @@ public final class InvokeCommand extends ReportingCommand {
     private static final int LAST_CLASS = 2;
 
     @Mixin private FunctionOptions function;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PAYLOAD",
+            description = "The same as --payload.")
+    private String argument;
 
     @ArgGroup(exclusive = true)
     private Payload payload = new Payload();
@@ -119,8 +127,10 @@ public final class InvokeCommand extends ReportingCommand {
         if (answer.reason() == EndReason.UNKNOWN_FUNCTION) {
             throw new CheckFailed(AdminSession.noFunction(function.tenant(), function.name()));
         }
-        if (answer.reason() == EndReason.PAYLOAD_TOO_LARGE) {
-            output.tell("the cell's limit: berth policy show, berth policy set --max-payload");
+        output.tell(CallAdvice.after(answer, function.tenant(), function.name()));
+        if (answer.reason() == EndReason.DEADLINE) {
+            output.tell(
+                    "--deadline lets this command wait longer; the function's --timeout does not");
         }
         if (!answer.returned()) {
             throw new CheckFailed("the function did not return: " + answer.message());
@@ -128,6 +138,7 @@ public final class InvokeCommand extends ReportingCommand {
     }
 
     private byte[] payloadBytes() {
+        Checks.onePayload(argument, payload.text, payload.file);
         if (payload.file != null) {
             final boolean isInput =
                     payload.file.toString().equals("-") && !Files.exists(payload.file);
@@ -135,8 +146,8 @@ public final class InvokeCommand extends ReportingCommand {
                     ? InputFile.readInput(MOST_BYTES, "a payload")
                     : InputFile.read(payload.file, MOST_BYTES, "a payload");
         }
-        final byte[] bytes =
-                payload.text == null ? new byte[0] : payload.text.getBytes(StandardCharsets.UTF_8);
+        final String text = argument == null ? payload.text : argument;
+        final byte[] bytes = text == null ? new byte[0] : text.getBytes(StandardCharsets.UTF_8);
         Checks.check(
                 bytes.length <= MOST_BYTES,
                 "a payload has at most " + MOST_BYTES + " bytes, not " + bytes.length);

@@ -52,6 +52,9 @@ public final class RunCommand extends ReportingCommand {
             arity = "0..1",
             paramLabel = "PAYLOAD",
             description = "Text in UTF-8, for most runtimes JSON (default: {}).")
+    private String argument;
+
+    @Option(names = "--payload", paramLabel = "TEXT", description = "The same as PAYLOAD.")
     private String payload;
 
     @Option(names = "--payload-file", paramLabel = "FILE", description = "File with the payload.")
@@ -88,8 +91,7 @@ public final class RunCommand extends ReportingCommand {
     @Override
     protected void execute() {
         settings.check();
-        Checks.check(
-                payload == null || payloadFile == null, "give PAYLOAD or --payload-file, not both");
+        Checks.onePayload(argument, payload, payloadFile);
         Checks.check(
                 Files.exists(code),
                 code
@@ -142,9 +144,10 @@ public final class RunCommand extends ReportingCommand {
     }
 
     private void runOnce() {
+        final String text = argument == null ? payload : argument;
         final byte[] bytes =
                 payloadFile == null
-                        ? (payload == null ? "{}" : payload).getBytes(StandardCharsets.UTF_8)
+                        ? (text == null ? "{}" : text).getBytes(StandardCharsets.UTF_8)
                         : InputFile.read(payloadFile, PayloadLimits.WHOLE, "a payload");
         final FunctionSettings wanted;
         try (FunctionChange change =
@@ -202,6 +205,7 @@ public final class RunCommand extends ReportingCommand {
             output.tell(
                     "a worker has the runtimes that its host had when it started: install python3 or node, and start it again; 'berth workers list' shows its labels");
         }
+        output.tell(CallAdvice.after(answer, tenant, name));
         writeJson(answer.toMap());
         if (!answer.returned()) {
             throw new CheckFailed(

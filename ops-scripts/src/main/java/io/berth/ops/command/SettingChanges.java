@@ -2,6 +2,7 @@ package io.berth.ops.command;
 
 import io.berth.control.Sha256;
 import io.berth.ops.output.ReportText;
+import io.berth.schemas.protocol.SandboxKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +47,17 @@ final class SettingChanges {
                 lines.add(
                         String.format(
                                 "changed: %s is %s, was %s",
-                                key, text(after.get(key)), text(before.get(key))));
+                                nameOf(key, after), text(after.get(key)), text(before.get(key))));
             }
         }
         return lines.isEmpty() ? List.of("nothing changed") : lines;
+    }
+
+    /** The digest of a process function changes with more than its files. */
+    private static String nameOf(final String key, final Map<String, Object> report) {
+        return "code".equals(key) && SandboxKind.PROCESS.name().equals(report.get("kind"))
+                ? "code with handler and environment"
+                : key;
     }
 
     private static String text(final Object value) {

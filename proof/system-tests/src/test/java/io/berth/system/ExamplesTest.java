@@ -98,6 +98,25 @@ class ExamplesTest {
     }
 
     @Test
+    void shouldTakeAPayloadEitherWayAndNameTheNextStep() throws Exception {
+        Installed.program("python3");
+        final Path file = dir.resolve("slip.py");
+        Files.writeString(file, "def handler(event, context): yield 'x' * event");
+        assertEquals("xx", result("run --payload 2", file));
+        assertEquals("xxx", result("invoke slip 3"));
+        assertHas(tryTo("invoke slip 3 --payload 2").err(), "give only one of");
+        assertHas(tryTo("run --payload 2", file, "3").err(), "give only one of");
+        assertHas(tryTo("run", file, "7000000").err(), "berth invoke --stream");
+
+        Files.writeString(file, "import time\ndef handler(event, context): time.sleep(60)");
+        assertHas(tryTo("run --timeout 100ms", file).err(), "its setting --timeout");
+        assertHas(tryTo("invoke slip --deadline 1ms").err(), "--deadline lets");
+
+        Files.writeString(file, "1 / 0\ndef handler(event, context): pass");
+        assertHas(tryTo("run", file).err(), "berth logs default/slip");
+    }
+
+    @Test
     void shouldRunNodeAndChangeOnlyWhatIsGiven() throws Exception {
         Installed.program("node");
         final Path code = tested("node", "pass 2", "node", "--test");
@@ -115,7 +134,9 @@ class ExamplesTest {
         assertHas(berth("functions set node --label", "").out(), "nothing changed");
         assertHas(result("invoke node --payload {}"), "x://new/untitled");
         assertHas(result("functions describe node"), "{BASE_URL=***,TOKEN=***}");
-        berth("functions update node --unset-env BASE_URL");
+        assertHas(
+                berth("functions update node --unset-env BASE_URL").out(),
+                "changed: code with handler and environment is");
         assertHas(result("functions describe node --show-env"), "{TOKEN=hush}");
         assertHas(berth("functions create shop/hello").err(), "'hello --tenant shop'");
         berth("functions describe shop/hello");
