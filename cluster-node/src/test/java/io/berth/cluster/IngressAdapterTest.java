@@ -273,7 +273,7 @@ class IngressAdapterTest {
 
     @Test
     void shouldNotTakeFlagsThatAreNotDefined() {
-        assertFlagsAreKnown(4);
+        assertFlagsAreKnown(5);
         adapter.featureLevel(FeatureLevel.FIRST);
         assertFlagsAreKnown(3);
     }

@@ -502,7 +502,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.SOUND_RECORDS,
                         "what does not run is stuck",
-                        "token 0x3 is stuck and does not run",
+                        "token 0x3 is stuck or given up and does not run",
                         s -> s.worker1.stuck(3, RunOutcome.TIMED_OUT, 0)),
                 plant(
                         Promise.RAN_AS_TOLD,
