@@ -41,6 +41,12 @@ final class Uplink implements AutoCloseable {
             throws IOException {
         pidFile = PidFile.in(directory);
 
+        if (GuestUser.WORKER_IS_ROOT) {
+            // The sandbox of slirp4netns unmounts what it inherits. Shared mounts would go on the
+            // host, too.
+            command.add(Programs.require("unshare", "util-linux"));
+            add("--mount --propagation private");
+        }
         command.add(Programs.require(name, SLIRP));
         if (name.equals(SLIRP)) {
             add("--cidr 169.254.100.0/24 --exit-fd 0 --enable-seccomp --mtu " + MTU);

@@ -29,7 +29,12 @@ class GuestNetworkTest {
             END
             echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start
             mount -n --bind %s /etc/resolv.conf
+            mount -n -t tmpfs none /mnt
+            mount -n --make-shared /mnt
+            mkdir /mnt/kept
+            mount -n -t tmpfs none /mnt/kept
             %s %s
+            mountpoint /mnt/kept
             """;
 
     /** A user as the launcher sees one: not root, and without capabilities. */
