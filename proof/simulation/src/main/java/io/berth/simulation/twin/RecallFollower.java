@@ -212,7 +212,10 @@ final class RecallFollower {
             }
             for (final Invocation one : waited) {
                 check(
-                        !one.placed || one.function != first.function,
+                        !one.placed
+                                || one.function != first.function
+                                || cell.toServe.contains(one)
+                                || cell.toServe.contains(null), // for whom is not known
                         "gets a slot that was recalled for another, " + first.id,
                         one.id);
             }
