@@ -2,7 +2,6 @@ package io.berth.proof.drill;
 
 import io.berth.client.InvocationInfo;
 import io.berth.client.WorkerInfo;
-import io.berth.ops.Await;
 import io.berth.ops.cluster.LocalProcess;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.DrillLoad;
@@ -11,6 +10,7 @@ import io.berth.proof.load.LoadCall;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.WorkerState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +22,7 @@ import java.util.stream.LongStream;
 final class StruckWorkers {
     private static final long MOST_UNTIL_NOTHING_NEW_MS = 3_000;
     private static final long MOST_UNTIL_TOLD_MS = 6_000;
+    private static final int MOST_LOADS = 5;
 
     private final DrillContext ctx;
     private final Set<String> names;
@@ -191,18 +192,24 @@ final class StruckWorkers {
     void checkServe() {
         final String function = ctx.name() + "-after";
         ctx.createFunction(function, Duration.ofSeconds(60));
-        final DrillLoad load =
-                ctx.load(
-                        ctx.shape(function)
-                                .withRate(40 * ctx.settings().perSandbox())
-                                .withRunTime(Duration.ofMillis(500)));
-        load.awaitMoreEnds(60);
         final List<Long> ids = infos().stream().map(WorkerInfo::workerId).toList();
-        final Predicate<LoadCall> ranThere = call -> call.isOk() && ids.contains(call.workerId());
-        // The first process of a worker starts later than those of the others.
-        Await.until(Harness.LIMIT, () -> ctx.isClosed() || !load.calls().where(ranThere).isEmpty());
-        load.stop();
-        final int served = load.calls().where(ranThere).size();
+        final List<DrillLoad> loads = new ArrayList<>();
+        int served = 0;
+        // A worker's first process starts late. By then others may hold a whole load under
+        // bookings.
+        while (served == 0 && loads.size() < MOST_LOADS) {
+            final DrillLoad load =
+                    ctx.load(
+                            ctx.shape(function)
+                                    .withRate(40 * ctx.settings().perSandbox())
+                                    .withRunTime(Duration.ofMillis(500)));
+            loads.add(load);
+            load.awaitMoreEnds(60);
+            ctx.await("their sandboxes to start", () -> areActive(info -> info.starting() == 0));
+            served =
+                    load.calls().where(call -> call.isOk() && ids.contains(call.workerId())).size();
+        }
+        loads.forEach(DrillLoad::stop);
         ctx.measured("servedByReturned", served);
         ctx.check(served > 0, "who is back serves again", "nothing ran there");
     }
