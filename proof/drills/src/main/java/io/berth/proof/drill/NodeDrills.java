@@ -2,6 +2,7 @@ package io.berth.proof.drill;
 
 import io.berth.client.CellStatus;
 import io.berth.client.FunctionInfo;
+import io.berth.client.protocol.EndReason;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cluster.LocalCluster;
@@ -44,6 +45,9 @@ public final class NodeDrills {
 
     /** Deadlines are rounded on their way through timers. */
     private static final long EARLY_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** A client gives the balancer so much less time, so that its reason comes in time. */
+    private static final long REASON_AHEAD_NS = 100_000_000L;
 
     private NodeDrills() {}
 
@@ -394,7 +398,14 @@ public final class NodeDrills {
                         .where(
                                 call ->
                                         !call.isOk()
-                                                && call.lengthNs() < DEADLINE.toNanos() - EARLY_NS),
+                                                && call.lengthNs()
+                                                        < DEADLINE.toNanos()
+                                                                - EARLY_NS
+                                                                - (call.reason()
+                                                                                == EndReason
+                                                                                        .DEADLINE
+                                                                        ? REASON_AHEAD_NS
+                                                                        : 0)),
                 "a call that does not run ends at its deadline, not before");
         final long lateMs = Math.max(0, load.longestCallMs() - DEADLINE.toMillis());
         ctx.measured("latestEndMs", lateMs);
