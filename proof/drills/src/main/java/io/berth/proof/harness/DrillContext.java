@@ -236,7 +236,10 @@ public final class DrillContext extends Harness {
     public void checkNoneGone(final SandboxCount sandboxes) {
         final long gone = sandboxes.gone();
         measured("warmLost", gone);
-        check(gone == 0, "no warm sandbox goes", gone + " were stopped or died");
+        // A run that is cancelled, as at its caller's deadline, ends the sandbox that it shares.
+        final long mayGo =
+                settings.perSandbox() == 1 ? 0 : cluster().sumOfWorkers("berth-worker-cancelled");
+        check(gone <= mayGo, "no warm sandbox goes", gone + " were stopped or died");
     }
 
     // ---- what holds in general
