@@ -97,6 +97,8 @@ public final class PartitionDrill {
                                         cluster,
                                         PartitionedFleet.CLIENT,
                                         ctx.shape()
+                                                // Booked calls need no leader.
+                                                .withoutBookings()
                                                 .withRate(CLIENT_RATE)
                                                 .withDeadline(PartitionedFleet.CLIENT_DEADLINE)))
                         .egressAddress(network.host(PartitionedFleet.CLIENT))
