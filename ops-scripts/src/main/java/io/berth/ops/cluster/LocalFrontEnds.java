@@ -36,6 +36,7 @@ public final class LocalFrontEnds {
     private static final Path OWN_ACCESS_KEYS = Path.of(PREFIX + 0, AccessKeys.FILE_NAME);
     private static final String HOST = "127.0.0.1";
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
     private static final int PROBE_LIMIT_MS = 1_000;
     private static final int MOST_TRIES = 5;
 
@@ -82,7 +83,7 @@ public final class LocalFrontEnds {
     }
 
     /** Where commands make that file. */
-    Path ownAccessKeys() {
+    private Path ownAccessKeys() {
         return cluster.directory().resolve(OWN_ACCESS_KEYS);
     }
 
@@ -128,6 +129,33 @@ public final class LocalFrontEnds {
         for (final LocalProcess process : processes) {
             PropertiesFile.update(file(process), Map.of(key, value.toString()));
         }
+    }
+
+    /**
+     * Gives them access keys, and stops those that run without: they would let every user of this
+     * host into a cell that requires keys.
+     *
+     * @return whether one was stopped.
+     */
+    public boolean requireAccessKeys() {
+        try {
+            if (accessKeys() == null) {
+                set(FrontEndSettings.ACCESS_KEYS, AccessKeys.loadOrMake(ownAccessKeys()).file());
+            }
+        } catch (final IOException | ConfigurationException ex) {
+            throw new CheckFailed(
+                    "cannot give the front end access keys: " + Errors.reason(ex), ex);
+        }
+        final List<LocalProcess> open = processes.stream().filter(LocalFrontEnds::isOpen).toList();
+        open.forEach(process -> process.stop(STOP_LIMIT));
+        return !open.isEmpty();
+    }
+
+    /** Its settings do not tell: they may be newer than the process. */
+    private static boolean isOpen(final LocalProcess process) {
+        return process.isRunning()
+                && !get(process, "/2016-08-19/account-settings")
+                        .contains("MissingAuthenticationTokenException");
     }
 
     /** Starts those that do not run, and waits until they listen. */
@@ -205,6 +233,11 @@ public final class LocalFrontEnds {
 
     /** Whether it answers a path with 200. */
     static boolean answers(final LocalProcess process, final String path) {
+        return get(process, path).startsWith("HTTP/1.1 200");
+    }
+
+    /** Head and body of its answer; empty: there is none. */
+    private static String get(final LocalProcess process, final String path) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             final InetSocketAddress address = address(process);
             socket.connect(
@@ -212,10 +245,9 @@ public final class LocalFrontEnds {
                     PROBE_LIMIT_MS);
             socket.setSoTimeout(PROBE_LIMIT_MS);
             socket.getOutputStream().write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), UTF_8)
-                    .startsWith("HTTP/1.1 200");
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
         } catch (final IOException | ConfigurationException ex) {
-            return false;
+            return "";
         }
     }
 

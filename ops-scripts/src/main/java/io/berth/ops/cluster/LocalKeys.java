@@ -3,7 +3,6 @@ package io.berth.ops.cluster;
 import io.berth.client.transport.KeyFinder;
 import io.berth.config.ConfigurationException;
 import io.berth.front.FrontEndSettings;
-import io.berth.front.access.AccessKeys;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.output.Errors;
@@ -16,7 +15,6 @@ import io.berth.wire.PublicKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -64,20 +62,14 @@ public final class LocalKeys {
         }
     }
 
-    /**
-     * Without access keys they would let every user of this host into a cell that requires keys.
-     */
     private void setUpFrontEnds(
             final AdminSession cell, final AccessList known, final boolean areRequired)
             throws IOException {
         final LocalFrontEnds frontEnds = cluster.frontEnds();
         introduce(cell, known, FRONT_END, KeyRole.OWNER, "default");
         frontEnds.set(FrontEndSettings.KEY, file(FRONT_END));
-        if (areRequired && frontEnds.accessKeys() == null) {
-            frontEnds.set(
-                    FrontEndSettings.ACCESS_KEYS,
-                    AccessKeys.loadOrMake(frontEnds.ownAccessKeys()).file());
-            frontEnds.processes().forEach(open -> open.stop(Duration.ofSeconds(10)));
+        if (areRequired) {
+            frontEnds.requireAccessKeys();
         }
     }
 

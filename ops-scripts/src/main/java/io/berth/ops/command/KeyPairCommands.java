@@ -6,6 +6,7 @@ import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeStartException;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cluster.LocalFrontEnds;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;
@@ -251,8 +252,10 @@ final class KeyPairCommands {
     /** {@code berth keys require}. */
     @Command(
             name = "require",
-            description =
-                    "Gives nobody a session without a key, and ends those that have none. Refused while no operator's key is known.")
+            description = {
+                "Gives nobody a session without a key, and ends those that have none. Refused while no operator's key is known.",
+                "The front end of a local cluster starts again if it has asked for no access key so far."
+            })
     static final class RequireCommand extends CellCommand implements ChangesCell {
         @Option(names = "--undo", description = "Lets everybody in again.")
         private boolean undo;
@@ -278,7 +281,28 @@ final class KeyPairCommands {
                     undo
                             ? "keys are not required: whoever reaches the cell may do everything"
                             : "keys are required");
+            if (connection.isLocal()) {
+                seeTo(connection.localCluster().frontEnds());
+            } else if (!undo) {
+                out.println(
+                        "a front end without access keys still lets every user of its host in: 'berth front-end add-key' there");
+            }
             return Map.of("keysRequired", !undo);
+        }
+
+        private void seeTo(final LocalFrontEnds frontEnds) {
+            if (frontEnds.processes().isEmpty()) {
+                return;
+            }
+            if (!undo && frontEnds.requireAccessKeys()) {
+                out.println("starting the front end again");
+                frontEnds.start();
+            }
+            if (frontEnds.accessKeys() != null) {
+                out.printf(
+                        "the front end at %s %s for an access key: 'berth front-end add-key'%n",
+                        frontEnds.url(0), undo ? "still asks" : "asks");
+            }
         }
     }
 }

@@ -6,9 +6,9 @@ import java.io.PrintStream;
 import java.util.stream.Stream;
 
 /** How a command of {@code berth} ended, and what it printed. */
-record Said(int code, String out, String err) {
+public record Said(int code, String out, String err) {
     /** Runs the command of these words, and of further arguments that may have blanks. */
-    static Said run(final String words, final Object... more) {
+    public static Said run(final String words, final Object... more) {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final ByteArrayOutputStream err = new ByteArrayOutputStream();
         final String[] all =

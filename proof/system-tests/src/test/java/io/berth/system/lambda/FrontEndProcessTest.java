@@ -1,11 +1,13 @@
 package io.berth.system.lambda;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.cluster.Signal;
 import io.berth.proof.harness.Harness;
+import io.berth.system.Said;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +18,8 @@ import java.net.ServerSocket;
 import java.net.URI;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class FrontEndProcessTest {
@@ -49,6 +53,33 @@ class FrontEndProcessTest {
             }
             cell.await("an answer of the cell", () -> status(cell, "POST", INVOKE) == 404);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldAskForAnAccessKeyOnceTheCellRequiresKeys(final boolean hasUnreadKey) {
+        try (LambdaCell cell =
+                new LambdaCell(new LocalClusterContext().nodes(1).workers(0).frontEnds(1))) {
+            final String dir = cell.cluster().directory().toString();
+            final String url = cell.url(0);
+            if (hasUnreadKey) {
+                assertSays("AWS_ACCESS_KEY_ID", "front-end add-key --dir", dir);
+            }
+            assertSays("still lets every user", "keys require --ingress", cell.cluster().ingress());
+            cell.await("an answer of the cell", () -> status(cell, "POST", INVOKE) == 404);
+
+            assertSays(url + " asks for an access key", "keys require --dir", dir);
+            assertEquals(403, status(cell, "POST", INVOKE));
+            cell.cluster().frontEnds().awaitReady();
+
+            assertSays("still asks", "keys require --undo --dir", dir);
+            assertEquals(403, status(cell, "POST", INVOKE));
+        }
+    }
+
+    private static void assertSays(final String part, final String words, final String last) {
+        final Said said = Said.run(words, last);
+        assertTrue(said.code() == 0 && said.out().contains(part), said::toString);
     }
 
     private static int status(final LambdaCell cell, final String method, final String path) {
