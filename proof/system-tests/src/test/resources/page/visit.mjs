@@ -88,6 +88,8 @@ async function callsAndReadsLogs() {
   await see("#result", "on purpose");
 
   await page.selectOption("#qualifier", "live");
+  await choose("off");
+  await choose("talk");
   await call(`{"say": "${MARKUP} grüßt", "id": [12345678901234567890]}`);
   await see("#outcome", /Answered in .* version 1/);
   assert.equal(
@@ -144,6 +146,8 @@ async function canReadItEverywhere() {
     await page.emulateMedia({ colorScheme });
     await page.screenshot({ path: `${screenshots}/${width}.png`, fullPage: true });
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+    const button = await page.locator("#pause").boundingBox();
+    assert.ok(button && button.x > width / 2 && button.y < button.height, "Pause is top right");
     const { violations } = await page.evaluate(() => axe.run());
     assert.deepEqual(
       violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`),
@@ -168,6 +172,35 @@ async function outlivesLeaderAndConnection() {
   await see("#function-name", "talk");
   await page.fill("#filter", " TAL");
   await see("#function-count", "1 of 3");
+}
+
+async function pausesWithAnAnswerUnderWay() {
+  /** @type {import("playwright-core").Route} */
+  const held = await new Promise((hold) => page.route("**/overview", hold, { times: 1 }));
+  await page.click("#pause");
+  // The page plans its next look when it is done with this one.
+  await page.evaluate(() => {
+    const plan = window.setTimeout;
+    Object.assign(window, {
+      setTimeout: (/** @type {() => void} */ next, /** @type {number} */ ms) => {
+        document.body.classList.add("looked");
+        return plan(next, ms);
+      },
+    });
+  });
+  await held.fulfill({ json: { tenant: { name: "late", functions: [], workers: [] } } });
+  await page.waitForSelector(".looked");
+  assert.equal(await page.innerText("#tenant"), "Tenant default");
+  await page.click("#pause");
+}
+
+async function leavesNothingToTheNextTenant() {
+  await page.fill("#payload", "private");
+  await page.evaluate(() => sessionStorage.clear());
+  await see("#problems", "berth front-end link");
+  await page.goto(`${url}/#ticket=${otherTicket}&function=talk`);
+  await see("#tenant", "Tenant shop");
+  assert.equal(await page.inputValue("#payload"), "{}");
 }
 
 /** Counters are made up here: real ones would make this a test of times. */
@@ -205,6 +238,8 @@ try {
   await seesLoad();
   await canReadItEverywhere();
   await outlivesLeaderAndConnection();
+  await pausesWithAnAnswerUnderWay();
+  await leavesNothingToTheNextTenant();
   await computesRates();
   assert.deepEqual(faults, []);
 } catch (failure) {

@@ -18,7 +18,15 @@ let form = newForm("");
 
 /** @param {string} name */
 function newForm(name) {
-  return { name, payload: "{}", isRunning: false, outcome: "", result: "", tail: "" };
+  return {
+    name,
+    payload: "{}",
+    qualifier: LATEST,
+    isRunning: false,
+    outcome: "",
+    result: "",
+    tail: "",
+  };
 }
 
 /** @param {string} name of the function */
@@ -36,9 +44,14 @@ export function showQualifiers(one) {
   const options = new Map([[LATEST, LATEST]]);
   one?.aliases.forEach((alias) => options.set(alias.name, describe(alias)));
   one?.versions.forEach((version) => options.set(String(version), `version ${version}`));
+  // What was chosen stays, so that no call goes to other code unnoticed.
+  if (!options.has(form.qualifier)) {
+    options.set(form.qualifier, `${form.qualifier} (not listed)`);
+  }
   showRows(qualifier, "#option-row", options, (option, text, value) => {
     if (!option.hasAttribute("value")) {
       option.setAttribute("value", value);
+      option.toggleAttribute("selected", value === form.qualifier);
     }
     setText(option, text);
   });
@@ -94,6 +107,7 @@ async function call(name) {
 }
 
 find("#call").addEventListener("submit", submit);
+qualifier.addEventListener("change", () => (form.qualifier = qualifier.value));
 payload.addEventListener("keydown", (event) => {
   if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
     submit(event);

@@ -77,7 +77,11 @@ function show() {
 
 async function refresh() {
   try {
-    overview = await readOverview();
+    const answer = await readOverview();
+    if (isPaused) {
+      return;
+    }
+    overview = answer;
   } catch (problem) {
     failure = reasonOf(problem);
     if (problem instanceof Refusal && problem.status === FORBIDDEN) {
@@ -96,7 +100,7 @@ async function refresh() {
 function navigate() {
   const fragment = new URLSearchParams(location.hash.slice(1));
   const ticket = fragment.get("ticket");
-  if (ticket && overview) {
+  if (ticket && seenAt) {
     location.reload(); // it may be another tenant's
     return;
   }

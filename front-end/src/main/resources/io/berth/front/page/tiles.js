@@ -28,7 +28,7 @@ export function showTiles(tenant, rates) {
     "Calls a second": {
       value: all.calls,
       format: number,
-      detail: `${number(all.cold)} cold · ${number(all.refused)} refused`,
+      detail: `${number(all.cold)}\u00a0cold · ${number(all.refused)}\u00a0refused`,
     },
     "Mean run time": {
       value: all.runNs,
