@@ -74,10 +74,12 @@ final class AliasRoutes {
                         ? route(alias, version, input.object(ROUTING).object(WEIGHTS).json())
                         : new Route(version, before.secondVersion(), before.secondWeight());
         if (!route.isValid()) {
-            throw LambdaError.invalidParameter(
-                    version == 0
-                            ? "$LATEST is not supported for an alias pointing to more than 1 version"
-                            : "Invalid function version %s. Function version %1$s is already included in routing configuration."
+            throw version == 0
+                    ? LambdaError.invalidParameter(
+                                    "$LATEST is not supported for an alias pointing to more than 1 version")
+                            .withoutTypeField()
+                    : LambdaError.invalidParameter(
+                            "Invalid function version %s. Function version %1$s is already included in routing configuration."
                                     .formatted(version));
         }
         if (version == 0 && alias.exists() && alias.qualifier().provisioned() > 0) {

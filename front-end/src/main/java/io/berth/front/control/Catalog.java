@@ -153,10 +153,13 @@ final class Catalog {
             case UNKNOWN_FUNCTION -> name.notFound();
             case RESERVED_TOO_HIGH ->
                     LambdaError.invalidParameter(
-                            "Specified ReservedConcurrentExecutions for function decreases account's UnreservedConcurrentExecution "
-                                    + "below its minimum value of ["
-                                    + cell.ask(AdminClient::policy).settings().unreservedFloor()
-                                    + "].");
+                                    "Specified ReservedConcurrentExecutions for function decreases account's UnreservedConcurrentExecution "
+                                            + "below its minimum value of ["
+                                            + cell.ask(AdminClient::policy)
+                                                    .settings()
+                                                    .unreservedFloor()
+                                            + "].")
+                            .withoutTypeField();
             case PROVISIONED_TOO_HIGH ->
                     LambdaError.invalidParameter(
                             "The provisioned concurrency of all versions may not exceed the function's reserved concurrency, "

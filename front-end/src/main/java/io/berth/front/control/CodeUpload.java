@@ -78,7 +78,9 @@ final class CodeUpload implements AutoCloseable {
             }
             return Archive.of(file);
         } catch (final BadCode ex) {
-            throw LambdaError.invalidParameter("Could not unzip uploaded file: " + ex.getMessage());
+            throw LambdaError.invalidParameter(
+                    "Could not unzip uploaded file. Please check your file, then try to upload again. Cause: "
+                            + ex.getMessage());
         } catch (final IOException ex) {
             throw Documents.failure(ex);
         }

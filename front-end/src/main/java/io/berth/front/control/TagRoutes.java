@@ -15,6 +15,13 @@ final class TagRoutes {
     private static final String PATH = "/2017-03-31/tags/{name}";
     private static final int MOST = 50;
 
+    /** As Lambda's API defines it, for refusals to quote. Berth also takes names with a dot. */
+    private static final String RESOURCE =
+            "arn:(aws[a-zA-Z-]*):lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:"
+                    + "(function:[a-zA-Z0-9-_]+(:(\\$LATEST|[a-zA-Z0-9-_]+))?|layer:([a-zA-Z0-9-_]+)|code-signing-config:csc-[a-z0-9]{17}"
+                    + "|event-source-mapping:[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}"
+                    + "|capacity-provider:[a-zA-Z0-9-_]+)";
+
     private final Catalog catalog;
 
     TagRoutes(final Catalog catalog) {
@@ -79,7 +86,10 @@ final class TagRoutes {
     }
 
     private static FunctionName nameOf(final Request request) {
-        Input.matching(request.parameter("name"), "Resource", "arn:.+:function:.+");
+        if (!request.parameter("name").matches("arn:.+:function:.+")) {
+            Input.matching(request.parameter("name"), "Resource", RESOURCE);
+            throw LambdaError.unsupported("A tag on anything but a function");
+        }
         final FunctionName name = FunctionName.of(request);
         if (name.qualifier() != null) {
             throw LambdaError.invalidParameter(

@@ -20,6 +20,7 @@ public final class LambdaError extends RuntimeException {
 
     private final int status;
     private final String type;
+    private boolean saysWhoseFault;
     private String reason;
     private long retryAfterSeconds;
     private String detail;
@@ -31,6 +32,7 @@ public final class LambdaError extends RuntimeException {
         super(message, null, false, false);
         this.status = status;
         this.type = type;
+        saysWhoseFault = !type.equals("ValidationException");
     }
 
     public static LambdaError invalidParameter(final String message) {
@@ -123,6 +125,12 @@ public final class LambdaError extends RuntimeException {
         return new LambdaError(500, "ServiceException", message);
     }
 
+    /** For the few refusals in which Lambda leaves the field {@code Type} out. */
+    public LambdaError withoutTypeField() {
+        saysWhoseFault = false;
+        return this;
+    }
+
     public int status() {
         return status;
     }
@@ -137,7 +145,7 @@ public final class LambdaError extends RuntimeException {
         if (reason != null) {
             body.put("Reason", reason);
         }
-        if (!type.equals("ValidationException")) {
+        if (saysWhoseFault) {
             body.put("Type", status < 500 ? "User" : "Service");
         }
         body.put(CAPITAL_MESSAGE.contains(type) ? "Message" : "message", getMessage());

@@ -32,10 +32,11 @@ final class RecordedAnswers {
     }
 
     /**
-     * @param name with a tilde before it, the text of a refusal is left out.
+     * @param name with a tilde before it, the text of a refusal is left out; with a plus, more
+     *     follows that text.
      */
     void compare(final String name, final HttpResponse<String> answer) throws IOException {
-        final JsonNode whole = answers.required(name.replace("~", ""));
+        final JsonNode whole = answers.required(name.replaceFirst("^[~+]", ""));
         final ObjectNode recorded =
                 (whole.has("CreateFunctionResponse") ? whole.get("CreateFunctionResponse") : whole)
                         .deepCopy();
@@ -52,9 +53,8 @@ final class RecordedAnswers {
         if (recorded.has("Error") && !recorded.has("Message")) {
             recorded.set("message", recorded.at("/Error/Message"));
         }
-        if (!recorded.has("Type")
-                && recorded.at("/Error/Code").asText().equals("InvalidParameterValueException")) {
-            actual.remove("Type"); // Lambda has it in most of these, Berth in all
+        if (name.startsWith("+")) {
+            recorded.put("message", recorded.get("message").asText() + " <cause>");
         }
         if (name.startsWith("~")) {
             recorded.remove("message");
