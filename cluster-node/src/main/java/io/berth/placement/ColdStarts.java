@@ -207,8 +207,8 @@ final class ColdStarts {
      * Starts a sandbox on demand for an invocation that does not wait in the queue, for which the
      * function's scale-up rate allows one more.
      *
-     * @return whether a start was commanded; if not, capacity is being freed where idle sandboxes
-     *     can make way and nobody else waits for it.
+     * @return whether a start was commanded; if not, capacity is being freed where sandboxes can
+     *     make way and nobody else waits for it.
      */
     boolean tryStart(final int function, final int zone) {
         if (!core.capacity.mayTake(functions.get(function, FunctionTable.TENANT))) {
@@ -217,8 +217,9 @@ final class ColdStarts {
         final int worker = choice.choose(function, zone);
         if (worker == NONE) {
             if (!core.capacity.isContended()
-                    && functions.get(function, FunctionTable.EVICTIONS) == 0) {
-                core.eviction.evictFor(function);
+                    && functions.get(function, FunctionTable.EVICTIONS) == 0
+                    && core.eviction.evictFor(function) == Eviction.NOT_YET) {
+                core.sharedEviction.retireFor(function);
             }
             return false;
         }

@@ -325,6 +325,21 @@ class SharingRulesTest {
     }
 
     @Test
+    void shouldMakeWayForCallersThatDoNotWaitAndComeAgain() {
+        share(3);
+        final Place alone = call(7, MAY_WAIT | MAY_BOOK).get(6);
+        final long other = cell.function("g");
+        client.invoke(requests++, 1, other, 0);
+        client.invoke(requests++, 1, other, 0);
+        assertEquals(RejectReason.NO_CAPACITY, cell.out.last("rejected").args()[4]);
+        assertEquals(List.of(alone), commanded("revokeToken"));
+        say(WorkerEventKind.BOOKING_ENDED, alone);
+        worker.event(WorkerEventKind.STOPPED, alone.sandbox, 0);
+        client.invoke(requests++, 1, other, 0);
+        assertEquals(other, cell.out.last("startSandbox").longArg(5));
+    }
+
+    @Test
     void shouldKeepAWorkerThatHasACommandForEachOfManySlots() {
         worker.maxSandboxes = 8;
         worker.hello(cell.newSession(), 2, 8 * 128);

@@ -136,7 +136,7 @@ final class Reconciler {
                 state.tenants().values().stream().anyMatch(LiveTenant::backlogged);
         final List<Box> evicted = followStops(state, isRoomWanted);
         followGrants(state, isContended);
-        sharing.followRetirements(this::isAnyoneShort);
+        sharing.followRetirements(() -> isRoomWanted || isAnyoneShort());
         if (isSettled && !isContended) {
             recalls.checkServed();
         }
