@@ -190,10 +190,19 @@ final class FunctionService {
      * one before serve no new invocation; limits alone count at once and replace none.
      */
     void update(final int function, final PlacementCommands.FunctionSettings settings) {
-        if (isSameSandbox(function, settings)) {
+        update(function, settings, functions.perSandbox(function));
+    }
+
+    /** The same with the slots of a sandbox, as one deployment. */
+    void update(
+            final int function,
+            final PlacementCommands.FunctionSettings settings,
+            final int slots) {
+        if (isSameSandbox(function, settings) && slots == functions.perSandbox(function)) {
             writeLimits(function, settings);
         } else {
             write(function, settings);
+            functions.set(function, FunctionTable.MORE_SLOTS, slots - 1);
             stopFormer(function);
         }
         core.recalls.endUnwanted(function);

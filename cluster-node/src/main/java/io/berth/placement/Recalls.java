@@ -219,6 +219,7 @@ final class Recalls {
     private int findInVersions() {
         int oldest = NONE;
         for (int v = functions.baseOf(function); v != NONE; v = functions.nextVersion(v)) {
+            core.steps.takeNodes(functions.isVersion(v) ? 1 : 0);
             final int booking = findIn(open.ofFunction, v, RejectReason.FUNCTION_CONCURRENCY);
             if (booking != NONE && (oldest == NONE || isOlder(booking, oldest))) {
                 oldest = booking;

@@ -210,8 +210,8 @@ final class Versions {
                                 base,
                                 core.functionService.settings(to),
                                 now.name(),
-                                now.provisionedConcurrency()));
-        core.functionService.setPerSandbox(base, slots);
+                                now.provisionedConcurrency()),
+                slots);
         return RejectReason.NONE;
     }
 

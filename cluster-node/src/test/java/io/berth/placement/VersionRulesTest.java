@@ -24,6 +24,7 @@ import io.berth.placement.VersionMessages.Guard;
 import io.berth.placement.VersionMessages.VersionPage;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.Limits;
 import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -276,5 +277,45 @@ class VersionRulesTest {
         assertEquals(8, functions.perSandbox(0));
         operator.change(ROLL_BACK, "", Route.to(1), 0);
         assertEquals(1, functions.perSandbox(0));
+    }
+
+    @Test
+    void shouldUndoARollbackThatChangedOnlyTheSlots() {
+        operator.put(f("a"));
+        operator.publish(f("b"));
+        operator.say(new SetPerSandbox(Cell.ADMIN, 1, "acme", "f", 8));
+        operator.change(ROLL_BACK, "", Route.to(1), 0);
+        operator.change(ROLL_BACK, "", Route.to(0), 0);
+        assertEquals("b", operator.describe("f").settings().code());
+        assertEquals(8, cell.machine.state().functions.perSandbox(0));
+    }
+
+    @Test
+    void shouldCountTheVersionsThatItSearchesForABooking() {
+        worker.use();
+        final long one = operator.publish(f("a").reserved(1));
+        call(0, one, Cell.MAY_BOOK);
+        final long amongFew = stepsOfARefusal(1, one);
+        for (int i = 1; i < Qualifier.MAX_VERSIONS; i++) {
+            operator.publish(f("c" + i).reserved(1));
+        }
+        assertTrue(stepsOfARefusal(2, one) > amongFew);
+    }
+
+    private long stepsOfARefusal(final int slot, final long function) {
+        cell.out.clear();
+        final long before = cell.machine.core.steps.taken();
+        client.invoke(slot, 1, function, Cell.MAY_BOOK);
+        assertEquals(RejectReason.FUNCTION_CONCURRENCY, cell.out.only("rejected").args()[4]);
+        return cell.machine.core.steps.taken() - before;
+    }
+
+    @Test
+    void shouldLoadAVersionWhoseNameIsLongerThanThatOfAnyFunction() {
+        final String name = "n".repeat(Limits.MAX_NAME_BYTES);
+        final Guard guard = new Guard(Cell.ADMIN, 1, cell.function(name), 0, "");
+        operator.say(new ChangeFunction(PUBLISH, Route.to(0), 0, "acme", name, "", guard));
+        robots.restart();
+        assertEquals(1, operator.resolve(name + ":1").version);
     }
 }
