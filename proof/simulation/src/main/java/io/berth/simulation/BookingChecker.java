@@ -115,7 +115,7 @@ final class BookingChecker {
             return false;
         }
         return function.isReserved()
-                ? state.inFlight(function.id) <= function.settings().reservedConcurrency()
+                ? limits.inFlight(function, state) <= function.settings().reservedConcurrency()
                 : limits.unreservedInFlight(tenant, state) <= limits.unreserved(tenant);
     }
 }

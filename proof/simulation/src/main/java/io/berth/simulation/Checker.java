@@ -3,6 +3,7 @@ package io.berth.simulation;
 import io.berth.client.protocol.CallOutcome;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.simulation.twin.Twin;
+import io.berth.wire.Qualifier;
 import io.berth.worker.protocol.RegistrationState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -247,6 +248,7 @@ final class Checker implements EntryObserver {
         if (restored == null) {
             cell.held.checkBegin(worker, run);
             bookings.onBegin(run);
+            checkFunction(run);
         } else {
             restored.onBegin(worker, run, state);
         }
@@ -260,6 +262,18 @@ final class Checker implements EntryObserver {
         cell.workerEvents.onBegin(worker, run);
         refusals.onBegin(worker, run);
         cell.calls.onBegin(run);
+    }
+
+    /** A call runs what it has named; by an alias, any version of that function. */
+    private void checkFunction(final SandboxRun run) {
+        final String named = cell.calls.find(run.callNumber).function;
+        final String[] parts = named.split(":");
+        final KnownLimits.Function function = limits.function(run.functionId);
+        final boolean isAlias = parts.length > 1 && Qualifier.isAlias(parts[1]);
+        final String runs = (isAlias ? function.base : function).settings().name();
+        if (!runs.equals(Qualifier.versionIn(named) > 0 ? named : parts[0])) {
+            throw new CheckFailure("a call of " + named + " runs " + runs);
+        }
     }
 
     void onSaid(final SimulatedWorker worker, final DirectBuffer message) {

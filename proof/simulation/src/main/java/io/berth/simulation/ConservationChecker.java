@@ -48,7 +48,7 @@ final class ConservationChecker {
             return false;
         }
         return function.isReserved()
-                ? after.inFlight(function.id) < function.settings().reservedConcurrency()
+                ? limits.inFlight(function, after) < function.settings().reservedConcurrency()
                 : limits.unreservedInFlight(tenant, after) < limits.unreserved(tenant);
     }
 

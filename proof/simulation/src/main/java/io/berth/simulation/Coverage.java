@@ -25,6 +25,8 @@ final class Coverage implements EntryObserver {
             final String name = request.getSimpleName();
             commands.put(Character.toLowerCase(name.charAt(0)) + name.substring(1), 0L);
         }
+        commands.put("changeFunction", 0L);
+        commands.put("listVersions", 0L);
     }
 
     @Override

@@ -72,6 +72,13 @@ final class FaultPlan {
         if (isFaulty) {
             new Stream("fault", FaultPlan::seldom, faults::actAtRandom).next(1);
         }
+        if (world.settings.versions()) {
+            new Stream(
+                            "publisher",
+                            random -> random.between(10 * MS, SECOND),
+                            world.operator.publisher::actAtRandom)
+                    .next(1);
+        }
         if (world.settings.restores()) {
             final Restores restores = new Restores(world);
             new Stream(

@@ -1,16 +1,27 @@
 package io.berth.simulation;
 
+import io.berth.placement.OperatorPages.FunctionDescription;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
+import io.berth.wire.Qualifier;
+import io.berth.wire.Route;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** What operators were told is in force: functions, limits and the policy (rule 38). */
 final class KnownLimits {
     /** One function as it is, or was when it was deleted. */
     static final class Function {
-        final long id;
+        /** Of a published version: 0 until the state machine has named it. */
+        long id;
+
+        /** Whose reservation it counts against: itself, unless it is a published version. */
+        final Function base;
+
+        private final KnownVersions versions = new KnownVersions(this);
         private FunctionSettings settings;
         private int version;
         private int perSandbox = 1;
@@ -19,6 +30,24 @@ final class KnownLimits {
 
         private Function(final long id) {
             this.id = id;
+            base = this;
+        }
+
+        /** A version that is published now. */
+        Function(final Function base, final FunctionSettings settings) {
+            this.base = base;
+            set(settings, 1, base.perSandbox);
+        }
+
+        void set(final FunctionSettings newSettings, final int newVersion, final int slots) {
+            settings = newSettings;
+            version = newVersion;
+            perSandbox = slots;
+            shortestTimeoutNs = Math.min(shortestTimeoutNs, settings.timeoutNs());
+        }
+
+        void delete() {
+            deleted = true;
         }
 
         FunctionSettings settings() {
@@ -34,12 +63,13 @@ final class KnownLimits {
         }
 
         boolean isDeleted() {
-            return deleted;
+            return deleted || base.deleted;
         }
 
         /** True if it has a reservation, which is its cap and its floor. */
         boolean isReserved() {
-            return !deleted && settings.reservedConcurrency() != FunctionSettings.NONE_RESERVED;
+            return !base.deleted
+                    && base.settings.reservedConcurrency() != FunctionSettings.NONE_RESERVED;
         }
 
         boolean isDisabled() {
@@ -48,7 +78,7 @@ final class KnownLimits {
 
         /** Sandboxes to be kept started. */
         int provisioned() {
-            return deleted ? 0 : settings.provisionedConcurrency();
+            return isDeleted() ? 0 : settings.provisionedConcurrency();
         }
     }
 
@@ -66,6 +96,58 @@ final class KnownLimits {
         if (result != null && step.isDone()) {
             onDone(step.command(), result);
         }
+        for (final Call output : step.outputs()) {
+            switch (output.name()) {
+                case "startSandbox" ->
+                        learnId(
+                                output.<String>argument("functionName"),
+                                output.number("functionId"));
+                case "functionPage" ->
+                        output.<List<FunctionDescription>>argument("items")
+                                .forEach(one -> learnId(one.settings().name(), one.functionId()));
+                case "functionRoute" -> onRoute(step.command().argument("name"), output);
+                default -> {}
+            }
+        }
+    }
+
+    /** The function before the colon, or null. */
+    private Function baseOf(final String qualified) {
+        return find(World.tenantOf(qualified), qualified.split(":")[0]);
+    }
+
+    private void learnId(final String name, final long id) {
+        if (!knows(id) && Qualifier.versionIn(name) > 0 && baseOf(name) != null) {
+            learnId(baseOf(name).versions.get(Qualifier.versionIn(name)), id);
+        }
+    }
+
+    private void learnId(final Function version, final long id) {
+        if (version.id == 0 && functions.putIfAbsent(id, version) == null) {
+            version.id = id;
+        }
+        DescriptionChecker.check(version.id == id, id, version.id);
+    }
+
+    private void onRoute(final String name, final Call answer) {
+        final Function base = baseOf(name);
+        final Route wanted = base == null ? null : base.versions.route(name.split(":")[1]);
+        final Route told =
+                answer.number("functionId") == 0
+                        ? null
+                        : new Route(
+                                answer.argument("version"),
+                                answer.argument("secondVersion"),
+                                answer.argument("secondWeight"));
+        if (!Objects.equals(wanted, told)) {
+            throw new CheckFailure(name + " leads to " + told + " and not to " + wanted);
+        }
+        if (told != null) {
+            learnId(base.versions.get(told.version()), answer.number("functionId"));
+            if (told.secondVersion() != 0) {
+                learnId(base.versions.get(told.secondVersion()), answer.number("secondFunctionId"));
+            }
+        }
     }
 
     private void onDone(final Call command, final Call result) {
@@ -77,6 +159,8 @@ final class KnownLimits {
                 }
             }
             case "createFunction" -> onFunction(command, result);
+            case "changeFunction" ->
+                    function(result.number("id")).versions.onChange(command, result);
             case "setPerSandbox" -> {
                 final Function function = functions.get(result.number("id"));
                 function.version = (int) result.number("version");
@@ -104,9 +188,7 @@ final class KnownLimits {
         final long id = result.number("id");
         final long reservedBefore = reserved(settings.tenant());
         final Function function = functions.computeIfAbsent(id, Function::new);
-        function.settings = settings;
-        function.version = (int) result.number("version");
-        function.shortestTimeoutNs = Math.min(function.shortestTimeoutNs, settings.timeoutNs());
+        function.versions.deploy(settings, (int) result.number("version"), function.perSandbox);
         ids.put(keyOf(settings.tenant(), settings.name()), id);
         final long reserved = reserved(settings.tenant());
         if (reserved > reservedBefore && unreserved(settings.tenant()) < policy.unreservedFloor()) {
@@ -149,7 +231,7 @@ final class KnownLimits {
 
     /** Every function that is not deleted. */
     Iterable<Function> functions() {
-        return functions.values().stream().filter(function -> !function.deleted).toList();
+        return ids.values().stream().flatMap(id -> functions.get(id).versions.live()).toList();
     }
 
     /** The shortest time limit that any version of the function has had. */
@@ -170,7 +252,9 @@ final class KnownLimits {
     long reserved(final String tenant) {
         long sum = 0;
         for (final Function function : functions.values()) {
-            if (function.settings.tenant().equals(tenant) && function.isReserved()) {
+            if (function.base == function
+                    && function.settings.tenant().equals(tenant)
+                    && function.isReserved()) {
                 sum += function.settings.reservedConcurrency();
             }
         }
@@ -180,6 +264,13 @@ final class KnownLimits {
     /** What the tenant's functions without a reservation share. */
     long unreserved(final String tenant) {
         return tenant(tenant).concurrencyLimit() - reserved(tenant);
+    }
+
+    /** Slots that count against the reservation of the function: those of all its versions. */
+    long inFlight(final Function function, final StateView state) {
+        return state.held().values().stream()
+                .filter(slot -> function(slot.functionId()).base == function.base)
+                .count();
     }
 
     /** Slots held by the tenant's functions. */

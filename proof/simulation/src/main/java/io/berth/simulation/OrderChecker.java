@@ -193,7 +193,7 @@ final class OrderChecker {
             return false;
         }
         if (rival.isReserved()) {
-            return step.after().inFlight(rival.id) < rival.settings().reservedConcurrency();
+            return limits.inFlight(rival, step.after()) < rival.settings().reservedConcurrency();
         }
         final long unreserved = limits.unreservedInFlight(tenant, step.after());
         return unreserved < limits.unreserved(tenant) || !served.isReserved();

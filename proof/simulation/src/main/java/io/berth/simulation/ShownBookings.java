@@ -99,7 +99,9 @@ final class ShownBookings {
             check(shown.completed() <= told, shown, told);
         } else if (preface instanceof Preface.OfFunctions shown) {
             for (final Preface.FunctionBookings one : shown.functions()) {
-                final BookingMode mode = modes.getOrDefault(one.functionId(), BookingMode.AUTO);
+                final BookingMode mode =
+                        modes.getOrDefault(
+                                limits.function(one.functionId()).base.id, BookingMode.AUTO);
                 check(one.mode() == mode, one, mode);
                 final int perSandbox = limits.function(one.functionId()).perSandbox();
                 check(one.perSandbox() == perSandbox, one, perSandbox);

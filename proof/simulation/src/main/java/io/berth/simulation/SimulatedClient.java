@@ -144,7 +144,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
         final int burst = act.perMille(100) ? (int) act.between(2, 8) : 1;
         for (int i = 0; i < burst && open.size() < world.settings.maxOpenCallsPerClient(); i++) {
             final long deadlineNs = deadlineNs(act);
-            final SimulatedCall call = call(act, world.functions.any(act), deadlineNs);
+            final SimulatedCall call = call(act, world.operator.publisher.toCall(act), deadlineNs);
             if (act.perMille(40) && call.isOpen()) {
                 cancel(call);
             }

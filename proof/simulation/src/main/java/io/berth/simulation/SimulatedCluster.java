@@ -411,6 +411,11 @@ final class SimulatedCluster {
                         onScheduleTimer(output.number("timerId"), output.number("delayNs"));
                 case "closeSession" -> onCloseSession(output.number("sessionId"));
                 case "digestMarked" -> {}
+                case "routesChanged" -> {
+                    if (answered) {
+                        tellAll(output);
+                    }
+                }
                 default -> {
                     if (answered) {
                         answer(output.number("sessionId"), output);
@@ -470,7 +475,23 @@ final class SimulatedCluster {
             return;
         }
         final long number = session.nextEgressNumber(term);
-        final byte[] bytes = wire.encode(sessionId, term, number, message);
+        post(session, message, wire.encode(sessionId, term, number, message), number);
+    }
+
+    private void tellAll(final Call message) {
+        final Map<Long, byte[]> encoded = wire.encodeForAll(term, message);
+        for (final SimulatedSession session : sessions.values()) {
+            if (encoded.containsKey(session.id)) {
+                post(session, message, encoded.get(session.id), session.nextEgressNumber(term));
+            }
+        }
+    }
+
+    private void post(
+            final SimulatedSession session,
+            final Call message,
+            final byte[] bytes,
+            final long number) {
         if (session.random.perMille(outboxDropsPerMille)) {
             counts.add(FaultKind.ANSWERS_DROPPED);
             trace.add("cluster", () -> "outbox drops " + message);
@@ -478,7 +499,7 @@ final class SimulatedCluster {
         }
         final InFlight inFlight =
                 new InFlight(session, message, bytes, term, number, new boolean[1]);
-        final Deque<InFlight> queue = egress.get(sessionId);
+        final Deque<InFlight> queue = egress.get(session.id);
         queue.addLast(inFlight);
         session.egressArrivalNs =
                 Math.max(session.egressArrivalNs, time.nowNs() + latencyNs(session.random));

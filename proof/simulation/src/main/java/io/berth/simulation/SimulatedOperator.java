@@ -3,6 +3,7 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
+import io.berth.placement.IngressMessage;
 import io.berth.placement.OperatorRequests.CancelInvocation;
 import io.berth.placement.OperatorRequests.CreateFunction;
 import io.berth.placement.OperatorRequests.DeleteFunction;
@@ -35,6 +36,7 @@ import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.wire.PayloadLimits;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -42,6 +44,7 @@ import java.util.function.Consumer;
  * everything.
  */
 final class SimulatedOperator extends SimulatedProcess {
+    final SimulatedPublisher publisher;
     private final World world;
     private long correlationId;
     private boolean initialised;
@@ -51,6 +54,7 @@ final class SimulatedOperator extends SimulatedProcess {
     SimulatedOperator(final World world) {
         super("operator", world.time, world.random("operator"), world.trace, world.cluster);
         this.world = world;
+        publisher = new SimulatedPublisher(world);
     }
 
     boolean isInitialised() {
@@ -332,6 +336,11 @@ final class SimulatedOperator extends SimulatedProcess {
         }
     }
 
+    /** Sends what is made of its session and a new correlation id. */
+    void say(final BiFunction<Long, Long, IngressMessage> message) {
+        send(log -> log.receive(0, message.apply(session().id, ++correlationId)));
+    }
+
     private void send(final Consumer<PlacementCommands> message) {
         if (session() != null) {
             cluster.send(session(), message);
@@ -378,7 +387,9 @@ final class SimulatedOperator extends SimulatedProcess {
 
     @Override
     protected void onMessage(final Call message, final byte[] bytes) {
-        if (message.name().equals("adminResult")
+        if (message.name().equals("versionPage")) {
+            publisher.onPage(message);
+        } else if (message.name().equals("adminResult")
                 && message.number("correlationId") == 1
                 && !initialised) {
             initialised = true;

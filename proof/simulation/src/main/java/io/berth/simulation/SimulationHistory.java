@@ -63,6 +63,7 @@ public record SimulationHistory(
         map.put("bookings", settings.bookings());
         map.put("sharing", settings.sharing());
         map.put("transfers", settings.transfers());
+        map.put("versions", settings.versions());
         map.put("walkEvery", settings.walkEvery());
         map.put("acts", settings.acts().byStream());
         return map;
@@ -91,6 +92,7 @@ public record SimulationHistory(
                         fields.option("bookings"),
                         fields.option("sharing"),
                         fields.option("transfers"),
+                        fields.option("versions"),
                         ActSelection.ofStreams(fields.acts()));
         fields.truth("wire"); // says nothing any more: every run encodes its messages
         return new SimulationHistory(

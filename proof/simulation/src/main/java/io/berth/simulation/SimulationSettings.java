@@ -20,6 +20,7 @@ package io.berth.simulation;
  * @param bookings whether clients ask for bookings.
  * @param sharing whether operators give functions several slots a sandbox.
  * @param transfers whether payloads and results go in chunks, too.
+ * @param versions whether versions are published and called, also by aliases.
  * @param acts which acts of the plan are performed.
  */
 public record SimulationSettings(
@@ -39,6 +40,7 @@ public record SimulationSettings(
         boolean bookings,
         boolean sharing,
         boolean transfers,
+        boolean versions,
         ActSelection acts) {
     private static final int WALK_EVERY = 16;
 
@@ -47,7 +49,7 @@ public record SimulationSettings(
 
     /**
      * Faults on, four clients, four workers; in every other eight seeds clients book, in every
-     * other 32 sandboxes are shared, in every other 64 there are transfers.
+     * other 32 sandboxes are shared, in every other 64 there are transfers, in 128 of 512 versions.
      */
     public static SimulationSettings withSeed(final long seed) {
         final Mix mix = Mix.of(seed);
@@ -64,6 +66,7 @@ public record SimulationSettings(
                             copy.bookings = (seed & 8) != 0;
                             copy.sharing = (seed & 32) != 0 && !scarce;
                             copy.transfers = (seed & 64) != 0 && !scarce;
+                            copy.versions = (seed & 384) == 128 && !scarce;
                         });
     }
 
@@ -145,6 +148,11 @@ public record SimulationSettings(
         return copy().with(copy -> copy.transfers = wanted);
     }
 
+    /** The same, with published versions or without. */
+    public SimulationSettings withVersions(final boolean wanted) {
+        return copy().with(copy -> copy.versions = wanted);
+    }
+
     /** The same with only these acts. */
     public SimulationSettings withActs(final ActSelection selected) {
         return copy().with(copy -> copy.acts = selected);
@@ -178,6 +186,7 @@ public record SimulationSettings(
         copy.bookings = bookings;
         copy.sharing = sharing;
         copy.transfers = transfers;
+        copy.versions = versions;
         copy.acts = acts;
         return copy;
     }
@@ -200,6 +209,7 @@ public record SimulationSettings(
         private boolean bookings;
         private boolean sharing;
         private boolean transfers;
+        private boolean versions;
         private ActSelection acts = ActSelection.ALL;
 
         private SimulationSettings with(final java.util.function.Consumer<Copy> change) {
@@ -221,6 +231,7 @@ public record SimulationSettings(
                     bookings,
                     sharing,
                     transfers,
+                    versions,
                     acts);
         }
     }

@@ -179,7 +179,7 @@ final class SlotChecker {
             checkWithin(
                     "function limit",
                     function.settings().reservedConcurrency(),
-                    state.inFlight(slot.functionId()),
+                    limits.inFlight(function, state),
                     slot);
         } else {
             checkWithin(

@@ -22,6 +22,8 @@ import io.berth.worker.protocol.WorkerProtocol;
 import io.berth.worker.transport.KeyVerifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -101,28 +103,40 @@ public final class Wire {
      */
     public byte[] encode(
             final long sessionId, final long ofTerm, final long number, final Call message) {
-        if (term != ofTerm) {
-            term = ofTerm;
-            publisher.onNewTerm(ofTerm);
-        }
-        egress.message = null;
+        begin(ofTerm);
         publisher.onPeerVersion(sessionId, PeerVersionDecoder.SCHEMA_VERSION);
         final boolean isLease = message.has("leaseNs");
         (isLease ? message.with("leaseNs", tampering.leaseNs(message.number("leaseNs"))) : message)
                 .applyTo(publisher);
-        if (egress.message == null || egress.sessionId != sessionId || events.problem != null) {
+        final byte[] encoded = egress.messages.get(sessionId);
+        if (encoded == null || events.problem != null) {
             throw new CheckFailure("not encoded: " + message + ", " + events.problem);
         }
-        if (numberOf(egress.message) != number) {
+        if (numberOf(encoded) != number) {
             throw new CheckFailure(
                     "numbered "
-                            + numberOf(egress.message)
+                            + numberOf(encoded)
                             + " and not "
                             + number
                             + " in its session: "
                             + message);
         }
-        return egress.message;
+        return encoded;
+    }
+
+    /** By session, what the leader makes of something that names no session. */
+    Map<Long, byte[]> encodeForAll(final long ofTerm, final Call said) {
+        begin(ofTerm);
+        said.applyTo(publisher);
+        return new TreeMap<>(egress.messages);
+    }
+
+    private void begin(final long ofTerm) {
+        if (term != ofTerm) {
+            term = ofTerm;
+            publisher.onNewTerm(ofTerm);
+        }
+        egress.messages.clear();
     }
 
     /** Every message of the balancer begins with its term and its number. */
@@ -199,8 +213,8 @@ public final class Wire {
 
     /** Takes what the publisher offers. */
     private static final class Egress implements EgressSessions {
-        private byte[] message;
-        private long sessionId;
+        /** By session, the last one. */
+        private final Map<Long, byte[]> messages = new TreeMap<>();
 
         @Override
         public boolean isLeader() {
@@ -215,8 +229,8 @@ public final class Wire {
         @Override
         public int offer(
                 final long session, final DirectBuffer buffer, final int offset, final int length) {
-            sessionId = session;
-            message = new byte[length];
+            final byte[] message = new byte[length];
+            messages.put(session, message);
             buffer.getBytes(offset, message);
             return Outbox.SENT;
         }

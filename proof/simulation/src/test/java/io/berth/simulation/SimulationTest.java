@@ -64,7 +64,8 @@ class SimulationTest {
                 SimulationSettings.withSeed(seed)
                         .withBookings(true)
                         .withSharing(false)
-                        .withTransfers(false);
+                        .withTransfers(false)
+                        .withVersions(false);
         assertTrue(new Simulation(settings).run().entries() >= settings.entries(), what);
     }
 
@@ -124,6 +125,16 @@ class SimulationTest {
     void shouldKeepEveryPromiseWhereSandboxesAreShared(final long seed) {
         assertTrue(SimulationSettings.withSeed(seed).sharing());
         shouldKeepEveryPromiseWhateverFails(seed);
+    }
+
+    /** Alone, with bookings, and with shared sandboxes as well. */
+    @ParameterizedTest
+    @ValueSource(longs = {128, 136, 168})
+    void shouldKeepEveryPromiseWhereVersionsArePublished(final long seed) {
+        final SimulationResult result =
+                new Simulation(SimulationSettings.withSeed(seed).withEntries(ENTRIES)).run();
+
+        assertTrue(result.commands().get("changeFunction") > 0, result.toString());
     }
 
     @Test

@@ -15,6 +15,7 @@ public final class Twin {
     private static final Set<String> UNKNOWN =
             Set.of(
                     "raiseCellEpoch",
+                    "listVersions",
                     "startProblem",
                     "entrySkipped",
                     "newTermSkipped",

@@ -17,7 +17,8 @@ final class Mutants {
                         ClientMutants.all(),
                         BookingMutants.all(),
                         TransferMutants.all(),
-                        SharingMutants.all())
+                        SharingMutants.all(),
+                        VersionMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

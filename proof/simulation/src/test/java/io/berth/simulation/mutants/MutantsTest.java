@@ -36,6 +36,7 @@ import org.junit.jupiter.api.TestFactory;
 class MutantsTest {
     private static final long LONGEST_RUN_S = 120;
     private static final int MORE_SEEDS = 12;
+    private static final long WITH_VERSIONS = 128;
     private static final int MORE_ENTRIES = 2_000;
     private static final String WANTED = System.getProperty("berth.mutant", "");
 
@@ -79,9 +80,10 @@ class MutantsTest {
     private static Finding findingOf(final Mutant mutant) {
         final MutantRunner.Loaded loaded = RUNNER.load(mutant);
         Finding finding = loaded.run(mutant.history());
+        final long kind = mutant.history().seed() & WITH_VERSIONS;
         for (long seed = 1; seed <= MORE_SEEDS && !mutant.isMeant(finding); seed++) {
             final Finding other =
-                    loaded.run(History.random(seed, MORE_ENTRIES).like(mutant.history()));
+                    loaded.run(History.random(kind + seed, MORE_ENTRIES).like(mutant.history()));
             finding = finding.isClean() || mutant.isMeant(other) ? other : finding;
         }
         return finding;

@@ -1,0 +1,64 @@
+package io.berth.simulation.mutants;
+
+import static io.berth.simulation.mutants.History.random;
+import static io.berth.simulation.mutants.Mutant.ofHeart;
+
+import java.util.List;
+
+/** Mistakes about published versions and aliases. */
+final class VersionMutants {
+    private VersionMutants() {}
+
+    static List<Mutant> all() {
+        return List.of(
+                ofHeart(
+                        "versions: each has a reservation of its own",
+                        "38",
+                        "ConcurrencyLimits",
+                        "return held(function) >= functions",
+                        "return functions.get(function, FunctionTable.IN_FLIGHT) >= functions",
+                        "function limit",
+                        random(133, 2_000)),
+                ofHeart(
+                        "versions: pass the limit of the tenant",
+                        "38",
+                        "ConcurrencyLimits",
+                        "if (isDisabled(function)) {",
+                        "if (functions.isVersion(function) && !isReserved(function)) {"
+                                + " return RejectReason.NONE; } else if (isDisabled(function)) {",
+                        "limit of tenant",
+                        random(132, 2_000)),
+                ofHeart(
+                        "versions: keep the limits that they were published with",
+                        "38",
+                        "Versions",
+                        "if (!wanted.equals(now)) {",
+                        "if (provisioned != now.provisionedConcurrency()) {",
+                        "function limit",
+                        random(133, 2_000)),
+                ofHeart(
+                        "versions: a free slot wakes no other version",
+                        "38",
+                        "ConcurrencyLimits",
+                        "|| functions.sharesLimit(function) || left",
+                        "|| left",
+                        "waits though",
+                        random(145, 2_000)),
+                ofHeart(
+                        "versions: one is deleted under its alias",
+                        "versions",
+                        "Versions",
+                        "|| core.aliases.leadTo(version)",
+                        "",
+                        "deleted under an alias",
+                        random(132, 2_000)),
+                ofHeart(
+                        "versions: an alias is not rolled back",
+                        "versions",
+                        "Aliases",
+                        "return point(alias, former(alias));",
+                        "return RejectReason.NONE;",
+                        "leads to",
+                        random(135, 2_000)));
+    }
+}
