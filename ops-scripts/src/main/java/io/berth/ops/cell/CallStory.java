@@ -191,7 +191,7 @@ public final class CallStory {
         return switch (then.stopCause()) {
             case IDLE -> last + "idle for longer than it was kept alive";
             case EVICTED -> last + "evicted to make room for another function";
-            case NEW_VERSION -> last + "as the function got a new version";
+            case NEW_VERSION -> last + "as the function was deployed anew";
             case WORKER -> last + "as its worker was lost, drained or relabelled";
             case START_FAILED -> last + "as it did not start";
             case AFTER_RUN ->

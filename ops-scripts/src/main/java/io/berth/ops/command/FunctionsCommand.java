@@ -55,7 +55,7 @@ public final class FunctionsCommand {
                 "Creates a function or sets all its settings anew: what is not given gets its default.",
                 "It says what that changed; 'berth functions set' changes only what is given.",
                 "Other code, also in the same jar, another kind, memory, time limit, start-up time or labels make a new "
-                        + "version, whose sandboxes replace those of the one before.",
+                        + "deployment, whose sandboxes replace those of the one before.",
                 "With --code it runs in a process of its own, and the nodes keep its code.",
                 "A handler function runs a Java class from a jar that every worker can read; a synthetic one holds a sandbox "
                         + "for as long as the payload says."
@@ -103,7 +103,7 @@ public final class FunctionsCommand {
             name = "set",
             description = {
                 "Changes settings of a function; what is not given stays as it is.",
-                "Other code, another kind, memory, time limit, start-up time or labels make a new version, whose sandboxes "
+                "Other code, another kind, memory, time limit, start-up time or labels make a new deployment, whose sandboxes "
                         + "replace those of the one before."
             })
     static class SetCommand extends CellCommand implements ChangesCell {
@@ -172,6 +172,7 @@ public final class FunctionsCommand {
                 out.println("no functions");
             } else {
                 print(functions);
+                DeploymentCount.explainColumn(functions, output);
                 functions.stream()
                         .map(function -> function.settings().tenant())
                         .distinct()
@@ -237,7 +238,9 @@ public final class FunctionsCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final FunctionInfo found = cell.describeFunction(function.tenant(), function.name());
-            final Map<String, Object> report = show(withManifest(found));
+            final Map<String, Object> report = withManifest(found);
+            show(DeploymentCount.forPeople(found, report));
+            DeploymentCount.explain(found, output);
             if (found.bookings() != null && found.bookings().held() > 0) {
                 out.println(Reports.AS_LAST_TOLD);
             }
@@ -336,8 +339,11 @@ public final class FunctionsCommand {
                         + wanted.tenant()
                         + "/"
                         + wanted.name()
-                        + " has version "
+                        + " has "
+                        + DeploymentCount.wordFor(now)
+                        + " "
                         + now.version());
+        DeploymentCount.explain(now, output);
         if (wanted.kind() == SandboxKind.HANDLER && CodeContent.in(wanted.code()).isEmpty()) {
             out.println(
                     "this version goes by the path of its jar alone: new code needs another"

@@ -130,7 +130,12 @@ class ExamplesTest {
                         env,
                         code,
                         "{\"title\": \"A b\"}"));
-        berth("functions update node --env BASE_URL=x://new/ --code", code);
+        assertHas(
+                berth("functions update node --env BASE_URL=x://new/ --code", code).out(),
+                "has deployment 2");
+        final Path report = dir.resolve("node.json");
+        assertHas(result("functions describe node --json", report), "deployment2");
+        assertHas(Files.readString(report), "\"version\"");
         assertHas(berth("functions set node --label", "").out(), "nothing changed");
         assertHas(result("invoke node --payload {}"), "x://new/untitled");
         assertHas(result("functions describe node"), "{BASE_URL=***,TOKEN=***}");

@@ -50,6 +50,8 @@ class VersionsTest {
             berth(1, "alias @ live 2", "no published version 2");
             berth(0, "publish @", "published as @:2");
             berth(0, "publish @", "has not changed since @:2");
+            berth(0, "list", "VERSION counts deployments");
+            berth(0, "describe @:2", "counts deployments");
             assertEquals(0, toSecond(100));
             berth(0, "alias @ live 1 2=10%", "1 (90%) and 2 (10%)");
             assertTrue(Await.until(LIMIT, () -> toSecond(20) > 0));
