@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
@@ -24,6 +23,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.AsciiString;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.Semaphore;
@@ -41,15 +41,18 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** A longer one needs a permit, of which the worker has few. */
     private static final int USUAL_HEAD = 64 << 10;
 
+    private static final int SPARE_ANSWERS = 4;
+
     private final RuntimeSession session;
     private final Channel channel;
     private final Semaphore longHeads;
+    private final AnswerQueue answers;
     private int undecodedBytes;
     private boolean hasPermit;
     private boolean keepsAlive;
 
-    /** Its last request is not answered yet. */
-    private boolean isWaiting;
+    /** It waits for an event of extensions, which never comes. */
+    private boolean isExtension;
 
     // of the request that is being read
     private HttpRequest request;
@@ -64,6 +67,7 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.session = session;
         this.channel = channel;
         this.longHeads = longHeads;
+        answers = new AnswerQueue(channel);
     }
 
     static void serve(
@@ -78,6 +82,9 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
                 new HttpDecoderConfig()
                         .setMaxHeaderSize(LONGEST_HEAD)
                         .setMaxChunkSize(PayloadLimits.INLINE);
+        if (session.spec().slots() > 1) {
+            channel.pipeline().addLast(new FlushConsolidationHandler(session.spec().slots(), true));
+        }
         channel.pipeline()
                 .addLast(
                         connection.new HeadMeter(),
@@ -86,11 +93,11 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
                         connection);
     }
 
-    /** Answers its request to {@code /next}. */
+    /** Answers its oldest request to {@code /next}. */
     ChannelFuture deliver(final ProcessRun run, final ByteBuf payload) {
-        isWaiting = false;
+
         final ChannelFuture written =
-                answer(RuntimeAnswers.event(session.spec(), run.run, payload));
+                answers.fill(lastIfDue(RuntimeAnswers.event(session.spec(), run.run, payload)));
         written.addListener(
                 sent -> {
                     if (!sent.isSuccess()) {
@@ -135,8 +142,8 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void begin(final HttpRequest head) {
-        // Answers would be out of order, or pile up unread.
-        if (isWaiting || !channel.isWritable()) {
+        // Answers must not pile up. A slot needs two: to its result, and to its next request.
+        if (isExtension || answers.size() >= 2 * session.spec().slots() + SPARE_ANSWERS) {
             close();
             return;
         }
@@ -155,7 +162,7 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
             beginPost(session.find(path.substring(INVOCATION.length(), slash)), isResult);
         }
         if (HttpUtil.is100ContinueExpected(head)) {
-            channel.write(
+            answers.add(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
     }
@@ -203,7 +210,7 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
                                     FunctionError.tooLarge().message())
                             : RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED));
         } else if (request.method().equals(HttpMethod.GET) && request.uri().equals(NEXT)) {
-            isWaiting = true;
+            answers.reserve();
             session.next(this);
         } else {
             serveRare(request.method() + " " + request.uri());
@@ -225,7 +232,7 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
                                     : RuntimeAnswers.outOfOrder("the runtime has started already"));
             case "POST /2020-01-01/extension/register" ->
                     answer(RuntimeAnswers.extensionRegistered(session.spec()));
-            case "GET /2020-01-01/extension/event/next" -> isWaiting = true;
+            case "GET /2020-01-01/extension/event/next" -> isExtension = true;
             case "POST /2020-01-01/extension/exit/error" ->
                     answer(RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED));
             case "GET /2018-06-01/ping", "PUT /2022-07-01/telemetry", "PUT /2020-08-15/logs" ->
@@ -241,19 +248,22 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
         return FunctionError.posted(request.headers().get(ERROR_TYPE), body.toByteArray());
     }
 
+    private void answer(final FullHttpResponse answer) {
+        answers.add(lastIfDue(answer));
+    }
+
     /** The decoder keeps the memory of a long head for as long as its connection lasts. */
-    private ChannelFuture answer(final FullHttpResponse answer) {
-        if (keepsAlive && !hasPermit) {
-            return channel.write(answer);
+    private FullHttpResponse lastIfDue(final FullHttpResponse answer) {
+        if (!keepsAlive || hasPermit) {
+            HttpUtil.setKeepAlive(answer, false);
         }
-        HttpUtil.setKeepAlive(answer, false);
-        return channel.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
+        return answer;
     }
 
     /** Who has sent result and {@code /next} together is woken once, for both answers. */
     @Override
     public void channelReadComplete(final ChannelHandlerContext context) {
-        if (!isWaiting) {
+        if (!answers.awaitsEvent()) {
             channel.flush();
         }
     }

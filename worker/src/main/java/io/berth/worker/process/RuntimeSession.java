@@ -313,7 +313,7 @@ final class RuntimeSession {
 
     void closed(final RuntimeConnection connection) {
         connections.remove(connection);
-        waiting.remove(connection);
+        waiting.removeIf(connection::equals);
     }
 
     /** Whether it was still starting, as it must be for that. */

@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from typing import Any, Callable, Generator, NoReturn, TextIO
 
     Handler = Callable[[Any, "Context"], Any]
+    Send = Callable[[bytes], None]
 
 NEXT = b"GET /2018-06-01/runtime/invocation/next HTTP/1.1\r\nHost: berth\r\n\r\n"
 POST = b"POST /2018-06-01/runtime/%s HTTP/1.1\r\nHost: berth\r\n"
@@ -29,6 +30,7 @@ TRAILERS = (
     b"Lambda-Runtime-Function-Error-Body: %s\r\n\r\n"
 )
 CALLS_AT_ONCE = int(os.environ.get("AWS_LAMBDA_MAX_CONCURRENCY", "1"))
+SHORT = 60_000  # bytes of a result that the worker takes whole, however slow its caller is
 GENERATOR = type(each for each in "")
 NAMESPACE: "Any" = type(sys.implementation)  # types.SimpleNamespace
 
@@ -215,22 +217,23 @@ class Connection:
         self._socket.setsockopt(_socket.IPPROTO_TCP, _socket.TCP_NODELAY, 1)
         self._socket.connect((host.encode(), int(port)))
         self._socket.settimeout(None)  # the function may have set a default
-        self._unread = b""
+        self._read = b""
+        self._at = 0
         self.send = self._socket.sendall
 
     def answer(self) -> "tuple[bytes, bytes]":
         """Waits for head and body of the next answer."""
-        while b"\r\n\r\n" not in self._unread:
-            self._unread += self._receive()
-        head, _, rest = self._unread.partition(b"\r\n\r\n")
+        while (blank := self._read.find(b"\r\n\r\n", self._at)) < 0:
+            self._read, self._at = self._read[self._at :] + self._receive(), 0
+        head, start = self._read[self._at : blank], blank + 4
         length = int(header(head, b"Content-Length"))
-        parts, missing = [rest], length - len(rest)
-        while missing > 0:
-            parts.append(self._receive())
-            missing -= len(parts[-1])
-        rest = b"".join(parts)
-        self._unread = rest[length:]
-        return head, rest[:length]
+        self._at = start + length
+        parts = [self._read[start : self._at]]
+        while self._at > len(self._read):
+            self._at -= len(self._read)
+            self._read = self._receive()
+            parts.append(self._read[: self._at])
+        return head, b"".join(parts)
 
     def _receive(self) -> bytes:
         return self._socket.recv(65536) or leave(0)
@@ -291,14 +294,12 @@ def chunk(part: object) -> bytes:
     return b"%x\r\n%s\r\n" % (len(data), data) if data else b""
 
 
-def stream(
-    worker: Connection, path: bytes, parts: "Generator[Any, Any, Any]", request_id: str
-) -> bytes:
+def stream(send: "Send", path: bytes, parts: "Generator[Any, Any, Any]", request_id: str) -> bytes:
     """Sends what a generator yields, and returns the end of that request."""
-    worker.send(STREAM % path + chunk(next(parts, b"")))
+    send(STREAM % path + chunk(next(parts, b"")))
     try:
         for part in parts:
-            worker.send(chunk(part))
+            send(chunk(part))
     except Exception as problem:
         from binascii import b2a_base64
 
@@ -306,7 +307,7 @@ def stream(
     return b"0\r\n\r\n"
 
 
-def call(handler: "Handler", worker: Connection, head: bytes, event: bytes) -> bytes:
+def call(handler: "Handler", send: "Send", head: bytes, event: bytes) -> bytes:
     """Handles one call, and returns what is left to send of its result."""
     name = header(head, b"Lambda-Runtime-Aws-Request-Id")
     request_id = calls[_thread.get_ident()] = name.decode()
@@ -316,21 +317,80 @@ def call(handler: "Handler", worker: Connection, head: bytes, event: bytes) -> b
     try:
         result = handler(decode(event), Context(request_id, head))
         if isinstance(result, GENERATOR):
-            return stream(worker, path, result, request_id)
+            return stream(send, path, result, request_id)
         return whole(path, result if isinstance(result, bytes) else encode(result))
     except Exception as problem:
         return whole(b"invocation/%s/error" % name, report(problem, request_id))
 
 
-def serve(handler: "Handler") -> None:
-    try:
-        worker = Connection()
-        worker.send(NEXT)
+def serve_one(handler: "Handler") -> None:
+    worker = Connection()
+    worker.send(NEXT)
+    while True:
+        rest = call(handler, worker.send, *worker.answer())
+        flush()
+        worker.send(rest + NEXT)  # together, which saves a round trip
+        worker.answer()
+
+
+class OwnConnection:
+    """For streams and long results, which must not hold up other calls."""
+
+    _worker: "Connection | None" = None
+    is_posting = False
+
+    def send(self, data: bytes) -> None:
+        self._worker = self._worker or Connection()
+        self._worker.send(data)
+        self.is_posting = True
+
+    def end(self, rest: bytes) -> None:
+        self.send(rest)
+        assert self._worker
+        self._worker.answer()
+        self.is_posting = False
+
+
+def serve_several(handler: "Handler") -> None:
+    """A thread for each call, but one connection: many calls share a read or a write."""
+    from _queue import SimpleQueue
+
+    worker = Connection()
+    events: "SimpleQueue[tuple[bytes, bytes]]" = SimpleQueue()
+    requests: "SimpleQueue[bytes]" = SimpleQueue()
+    idle_threads: "list[None]" = []
+
+    def handle() -> None:
+        own = OwnConnection()
         while True:
-            rest = call(handler, worker, *worker.answer())
+            rest = call(handler, own.send, *events.get())
             flush()
-            worker.send(rest + NEXT)  # together, which saves a round trip
-            worker.answer()
+            if own.is_posting or len(rest) > SHORT:
+                own.end(rest)
+                rest = b""
+            idle_threads.append(None)
+            requests.put(rest + NEXT)
+
+    def write() -> None:
+        while True:
+            first = requests.get()
+            worker.send(first + b"".join([requests.get() for _ in range(requests.qsize())]))
+
+    _thread.start_new_thread(run_then_leave, (write,))
+    requests.put(NEXT * CALLS_AT_ONCE)
+    while True:
+        answer = worker.answer()
+        if answer[0].startswith(b"HTTP/1.1 200"):
+            events.put(answer)
+            if idle_threads:
+                idle_threads.pop()
+            else:
+                _thread.start_new_thread(run_then_leave, (handle,))
+
+
+def run_then_leave(loop: "Callable[..., None]", *arguments: object) -> None:
+    try:
+        loop(*arguments)
     except SystemExit as end:
         if isinstance(end.code, int) or end.code is None:
             leave(end.code or 0)
@@ -379,6 +439,4 @@ def main() -> None:
         worker.send(whole(b"init/error", report(problem, "")))
         worker.answer()
         leave(1)
-    for _ in range(CALLS_AT_ONCE - 1):
-        _thread.start_new_thread(serve, (handler,))
-    serve(handler)
+    run_then_leave(serve_several if CALLS_AT_ONCE > 1 else serve_one, handler)

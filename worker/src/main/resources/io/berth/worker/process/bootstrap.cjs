@@ -1,5 +1,5 @@
 // Runs a Node handler against the Runtime API of a Berth worker. It reads only as much HTTP as the
-// worker writes, on a plain socket: so a result and the request for the next call are one write.
+// worker writes, on a plain socket: so results and the requests for the next calls are one write.
 "use strict";
 
 const { AsyncLocalStorage } = require("node:async_hooks");
@@ -16,6 +16,9 @@ const util = require("node:util");
 const env = process.env;
 const NEXT = "GET /2018-06-01/runtime/invocation/next HTTP/1.1\r\nHost: berth\r\n\r\n";
 const CALLS_AT_ONCE = Number(env.AWS_LAMBDA_MAX_CONCURRENCY ?? 1);
+/** Characters of a result that the worker takes whole, however slow its caller is. */
+const SHORT = 20_000;
+const LONGEST_BATCH_MS = 1;
 const STREAMS = Symbol.for("aws.lambda.runtime.handler.streaming");
 
 /** @type {AsyncLocalStorage<string>} The request id, where several calls run at once. */
@@ -24,22 +27,39 @@ const requestIds = new AsyncLocalStorage();
 let onlyCall;
 
 class Connection {
-  constructor() {
+  /** @param {(answer: Answer) => void} [onEvent] */
+  constructor(onEvent) {
+    this.onEvent = onEvent;
+    /** Hears the answers to posts. */
+    this.onAccepted = () => {};
+    this.batch = "";
+    this.batchSince = 0;
     const [host, port] = String(env.AWS_LAMBDA_RUNTIME_API).split(":");
     this.socket = net.connect({ host, port: Number(port), noDelay: true });
     /** @type {Buffer[]} */
     this.unread = [];
     this.missing = 0;
-    /** @type {((answer: Answer) => void)[]} */
-    this.waiting = [];
     this.socket.on("data", (data) => this.receive(data));
     this.socket.on("error", () => process.exit(1));
     this.socket.on("end", () => process.exit(0));
   }
 
-  /** @returns {Promise<Answer>} */
-  answer() {
-    return new Promise((resolve) => this.waiting.push(resolve));
+  /**
+   * Sends it together with all that ends in this turn of the event loop.
+   * @param {string} requests
+   */
+  sendSoon(requests) {
+    if (!this.batch) {
+      this.batchSince = Date.now();
+      setImmediate(() => this.flush());
+    }
+    this.batch += requests;
+    if (Date.now() - this.batchSince > LONGEST_BATCH_MS) this.flush();
+  }
+
+  flush() {
+    if (this.batch) this.socket.write(this.batch);
+    this.batch = "";
   }
 
   /** @param {Buffer} data */
@@ -53,12 +73,16 @@ class Connection {
       const end = at + 4 + Number(header(head, "Content-Length"));
       this.missing = end - rest.length;
       if (this.missing > 0) break;
-      this.waiting.shift()?.({ head, body: rest.subarray(at + 4, end) });
+      if (!head.startsWith("HTTP/1.1 200")) this.onAccepted();
+      else this.onEvent?.({ head, body: rest.subarray(at + 4, end) });
       rest = rest.subarray(end);
     }
     this.unread = rest.length > 0 ? [rest] : [];
   }
 }
+
+/** @type {Connection[]} For streams and long results, which must not hold up other calls. */
+const spare = [];
 
 /** @type {(head: string, name: string) => string} */
 const header = (head, name) => {
@@ -114,8 +138,8 @@ class ResponseStream extends Writable {
 
   /** @type {(data: Buffer, encoding: string, done: Done) => void} */
   _write = (data, _encoding, done) => {
-    const { socket } = this.call.worker;
     if (this.call.isOver || data.length === 0) return done();
+    const { socket } = this.call.ownConnection();
     socket.cork();
     socket.write(`${this.head()}${data.length.toString(16)}\r\n`);
     socket.write(Buffer.from(data)); // after done() the handler may fill its buffer again
@@ -138,11 +162,11 @@ class ResponseStream extends Writable {
 
 class Call {
   /**
-   * @param {Connection} worker
    * @param {Answer} next
+   * @param {Connection} [own] one that no other call uses.
    */
-  constructor(worker, next) {
-    this.worker = worker;
+  constructor(next, own) {
+    this.own = own;
     this.next = next;
     this.id = header(next.head, "Lambda-Runtime-Aws-Request-Id");
     this.isStreaming = false;
@@ -166,6 +190,10 @@ class Call {
     } finally {
       this.isOver = true;
     }
+  }
+
+  ownConnection() {
+    return (this.own ??= spare.pop() ?? new Connection());
   }
 
   event() {
@@ -256,25 +284,35 @@ const FUNCTION = {
 };
 
 /** @param {Function} handler */
-async function serve(handler) {
-  const worker = new Connection();
+function serveOne(handler) {
+  const worker = new Connection(async (next) => {
+    onlyCall = new Call(next, worker);
+    env._X_AMZN_TRACE_ID = header(next.head, "Lambda-Runtime-Trace-Id");
+    worker.socket.unref(); // so that Node says when the handler has left nothing to do
+    const rest = await onlyCall.run(handler);
+    if (!isCrashing) worker.socket.ref().write(rest + NEXT);
+  });
   worker.socket.write(NEXT);
-  for (;;) {
-    const call = new Call(worker, await worker.answer());
-    let rest;
-    if (CALLS_AT_ONCE > 1) {
-      rest = await requestIds.run(call.id, () => call.run(handler));
-    } else {
-      onlyCall = call;
-      env._X_AMZN_TRACE_ID = header(call.next.head, "Lambda-Runtime-Trace-Id");
-      worker.socket.unref(); // so that Node says when the handler has left nothing to do
-      rest = await call.run(handler);
-      worker.socket.ref();
-    }
-    if (isCrashing) return;
-    worker.socket.write(rest + NEXT);
-    worker.answer();
-  }
+}
+
+/** @param {Function} handler */
+function serveSeveral(handler) {
+  /** @param {Answer} next */
+  const handle = async (next) => {
+    const call = new Call(next);
+    const rest = await requestIds.run(call.id, () => call.run(handler));
+    if (!call.own && rest.length <= SHORT) return worker.sendSoon(rest + NEXT);
+    const own = call.ownConnection();
+    own.onAccepted = () => {
+      spare.push(own);
+      worker.sendSoon(NEXT);
+    };
+    own.socket.write(rest);
+  };
+  // A task for each: a call that does not wait ends before the next one begins.
+  const worker = new Connection((next) => setImmediate(handle, next));
+  process.on("exit", () => worker.flush());
+  worker.socket.write(NEXT.repeat(CALLS_AT_ONCE));
 }
 
 /** @param {string} file */
@@ -336,7 +374,7 @@ let isCrashing = false;
 function crash(worker, request) {
   isCrashing = true;
   worker.socket.ref().write(request);
-  worker.answer().then(() => process.exit(1));
+  worker.onAccepted = () => process.exit(1);
 }
 
 /** @param {unknown} problem */
@@ -344,7 +382,7 @@ function onUncaught(problem) {
   if (isCrashing) return;
   if (onlyCall && !onlyCall.isOver) {
     onlyCall.isOver = true;
-    crash(onlyCall.worker, onlyCall.failure(problem));
+    crash(onlyCall.ownConnection(), onlyCall.failure(problem));
   } else {
     console.error(problem);
     process.exit(1);
@@ -387,9 +425,6 @@ process.on("unhandledRejection", (reason) => {
   onUncaught(Object.assign(problem, { stack: Object(reason).stack ?? problem.stack }));
 });
 
-load(String(env._HANDLER)).then(
-  (handler) => {
-    for (let i = 0; i < CALLS_AT_ONCE; i++) serve(handler);
-  },
-  (problem) => crash(new Connection(), whole("init/error", report(problem))),
+load(String(env._HANDLER)).then(CALLS_AT_ONCE > 1 ? serveSeveral : serveOne, (problem) =>
+  crash(new Connection(), whole("init/error", report(problem))),
 );

@@ -192,6 +192,18 @@ abstract class RealProcesses implements CodeSource {
         return bytes.toByteArray();
     }
 
+    /** The Java probe behind its bootstrap, without a sandbox. */
+    static ProcessBuilder isolatedProbe() {
+        return new ProcessBuilder(
+                Interpreter.OWN_JAVA.toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                HandlerBootstrap.class.getName(),
+                JavaProbe.class.getName(),
+                "probe",
+                "1");
+    }
+
     static byte[] resource(final String name) throws IOException {
         try (InputStream content = RealProcesses.class.getResourceAsStream("/" + name)) {
             return content.readAllBytes();

@@ -186,6 +186,29 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
     }
 
     @Test
+    void shouldAnswerPipelinedRequestsInTheirOrder() {
+        box = driver.start(SandboxKind.PROCESS, "", 2);
+        runtime = connect();
+        ask(runtime, NEXT);
+        final Call first = deliver();
+        assertEquals("", ask(runtime, post(RESPONSE, "", "1") + NEXT));
+        assertEquals("1", first.text());
+
+        box.call(0, "second", TAIL);
+        box.call(1, "third", TAIL);
+        final String answers = read(runtime);
+        assertTrue(answers.matches("(?s).* 200 .*second.* 202 .* 200 .*third."), answers);
+    }
+
+    @Test
+    void shouldHangUpOnARuntimeThatPilesUpRequests() {
+        ask(runtime, NEXT.repeat(7));
+        assertFalse(runtime.isOpen());
+        box.started().call("kept");
+        assertHas(ask(connect(), NEXT), "kept");
+    }
+
+    @Test
     void shouldKeepACallForARuntimeWhoseConnectionWasClosed() {
         ask(runtime, NEXT);
         runtime.close();
@@ -315,6 +338,7 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
     }
 
     private static String read(final EmbeddedChannel channel) {
+        channel.runPendingTasks();
         final StringBuilder answer = new StringBuilder();
         for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
             answer.append(part.toString(ISO_8859_1));

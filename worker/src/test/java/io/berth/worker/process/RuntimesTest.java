@@ -17,8 +17,10 @@ import io.berth.worker.sandbox.StartProblem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,6 +130,36 @@ class RuntimesTest extends RealProcesses {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"PYTHON", "NODE"})
+    void shouldServeAllSlotsBesideALongResultThatIsNotRead(final Probe probe) throws IOException {
+        try (Box box = start(probe, 64)) {
+            final String largest = "x".repeat(PayloadLimits.WHOLE - 2);
+            final Call unread = box.call(largest);
+            driver.await(() -> unread.result.size() >= PayloadLimits.WINDOW);
+            final Random random = new Random(1);
+            for (int burst = 0; burst < 20; burst++) {
+                final Map<String, Call> calls = new HashMap<>();
+                for (int slot = 1; slot < 64; slot++) {
+                    final String word = slot + "€".repeat(random.nextInt(1 << random.nextInt(17)));
+                    calls.put(word, box.call(slot, word, CallAttributes.NONE));
+                }
+                calls.forEach((word, call) -> assertTrue(word.equals(call.word())));
+            }
+            assertTrue(largest.equals(unread.word()));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PYTHON", "NODE"})
+    void shouldEndTheCallsBesideOneThatExits(final Probe probe) throws IOException {
+        try (Box box = start(probe, 2)) {
+            final Call hanging = box.call("hang");
+            assertHas(box.call(1, "exit", TAIL).reason(), "exit status 3");
+            assertHas(hanging.reason(), "exit status 3");
+        }
+    }
+
     @Test
     void shouldGiveTheTraceOfAHandlerInTheWorkerWithTheTail() throws IOException {
         try (Box box = start(Probe.IN_WORKER, 1)) {
@@ -140,15 +172,7 @@ class RuntimesTest extends RealProcesses {
     @Test
     void shouldCloseAnIsolatedHandlerWhenTheWorkerHangsUp() throws Exception {
         try (ServerSocket api = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            final ProcessBuilder command =
-                    new ProcessBuilder(
-                            Interpreter.OWN_JAVA.toString(),
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            HandlerBootstrap.class.getName(),
-                            JavaProbe.class.getName(),
-                            "probe",
-                            "1");
+            final ProcessBuilder command = isolatedProbe();
             command.environment().put("AWS_LAMBDA_RUNTIME_API", "127.0.0.1:" + api.getLocalPort());
             final Process process = command.start();
             try {
