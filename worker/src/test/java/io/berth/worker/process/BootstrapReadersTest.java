@@ -1,0 +1,135 @@
+package io.berth.worker.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The bootstraps read HTTP by themselves. Here it is random, and cut at random places. */
+@Tag("long")
+class BootstrapReadersTest {
+    private static final String ACCEPTED = "HTTP/1.1 202 Accepted\r\nContent-Length: 2\r\n\r\n{}";
+    private static final List<String> LOOKALIKES =
+            List.of("x", "7", "HTTP/1.1 200 OK", "Content-Length: 1");
+    private static final int PATIENCE_MS = 60_000;
+
+    private final Random random = new Random(1);
+
+    @TempDir Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"python3, 1", "python3, 8", "node, 1", "node, 8", "java, 1"})
+    void shouldReadEveryEventWhereverItIsCut(final String program, final int slots)
+            throws IOException {
+        try (ServerSocket api = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            api.setSoTimeout(PATIENCE_MS);
+            final Process process = start(program, slots, api.getLocalPort());
+            try (Socket runtime = api.accept()) {
+                runtime.setSoTimeout(PATIENCE_MS);
+                runtime.setTcpNoDelay(true);
+                final BufferedReader in =
+                        new BufferedReader(new InputStreamReader(runtime.getInputStream(), UTF_8));
+                for (int round = 0; round < 300; round++) {
+                    final Set<String> words = sendEvents(runtime.getOutputStream(), slots);
+                    while (!words.isEmpty()) {
+                        final String line = in.readLine();
+                        assertFalse(line == null || line.contains("/error"), "round " + round);
+                        assertTrue(
+                                !line.startsWith("\"") || words.remove(line.split("\"")[1]), line);
+                    }
+                }
+            } finally {
+                process.destroyForcibly().onExit().join();
+            }
+        }
+    }
+
+    /** Each event is a JSON string between blank lines. Returns those strings. */
+    private Set<String> sendEvents(final OutputStream out, final int count) throws IOException {
+        final Set<String> words = new HashSet<>();
+        final StringBuilder answers = new StringBuilder();
+        for (int i = 0; i < count; i++) {
+            final String word =
+                    i + LOOKALIKES.get(random.nextInt(LOOKALIKES.size())).repeat(upToBits(8));
+            final String body = "\r\n".repeat(upToBits(16)) + '"' + word + "\"\r\n\r\n";
+            words.add(word);
+            answers.append(
+                    String.join(
+                            "\r\n",
+                            "HTTP/1.1 200 OK",
+                            "Content-Length: " + body.length(),
+                            "Lambda-Runtime-Aws-Request-Id: " + i,
+                            "Lambda-Runtime-Deadline-Ms: 0",
+                            "Berth-Invocation-Id: 1",
+                            "",
+                            body + ACCEPTED));
+        }
+        final InputStream bytes = new ByteArrayInputStream(answers.toString().getBytes(UTF_8));
+        final int bits = random.nextInt(6, 18);
+        while (bytes.available() > 0) {
+            out.write(bytes.readNBytes(1 + upToBits(bits)));
+        }
+        return words;
+    }
+
+    private int upToBits(final int bits) {
+        return random.nextInt(1 << random.nextInt(bits + 1));
+    }
+
+    private Process start(final String program, final int slots, final int port)
+            throws IOException {
+        assumeTrue(
+                program.equals("java") || !ProcessSettings.onPath(program).isEmpty(),
+                program + " is not installed");
+        for (final String file :
+                List.of(
+                        "functions/probe.py",
+                        "functions/probe.cjs",
+                        "io/berth/worker/process/berth_bootstrap.py",
+                        "io/berth/worker/process/" + Bootstraps.NODE)) {
+            Files.write(
+                    directory.resolve(Path.of(file).getFileName()), RealProcesses.resource(file));
+        }
+        final ProcessBuilder command =
+                switch (program) {
+                    case "python3" ->
+                            new ProcessBuilder(
+                                    program, "-c", "import berth_bootstrap as b; b.main()");
+                    case "node" -> new ProcessBuilder(program, Bootstraps.NODE);
+                    default -> RealProcesses.isolatedProbe();
+                };
+        command.environment()
+                .putAll(
+                        Map.of(
+                                "AWS_LAMBDA_RUNTIME_API",
+                                "127.0.0.1:" + port,
+                                "AWS_LAMBDA_MAX_CONCURRENCY",
+                                Integer.toString(slots),
+                                "LAMBDA_TASK_ROOT",
+                                directory.toString(),
+                                "_HANDLER",
+                                "probe.handler"));
+        return command.directory(directory.toFile()).start();
+    }
+}
