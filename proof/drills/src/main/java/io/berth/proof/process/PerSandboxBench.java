@@ -76,6 +76,7 @@ public final class PerSandboxBench extends Harness {
                 new LocalClusterContext()
                         .nodes(1)
                         .workers(1)
+                        .workerJvmOption("-XX:TieredStopAtLevel=4")
                         .workerMaxSandboxes(4 * calls)
                         .workerMemoryMb(4 * calls * MEMORY_MB));
         setTenant(TENANT, 10 * calls);
