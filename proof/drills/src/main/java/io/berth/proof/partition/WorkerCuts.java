@@ -9,6 +9,7 @@ import io.berth.proof.harness.DrillLoad;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.load.CallLog;
 import io.berth.proof.load.LoadCall;
+import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.WorkerState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,6 +141,19 @@ final class WorkerCuts {
 
     // ---- it is given up
 
+    private boolean hasLongRuns() {
+        return worker.counter("berth-worker-running") >= 2
+                && ctx.operator().listInvocations().stream()
+                                .filter(
+                                        call ->
+                                                call.function()
+                                                        .equals(PartitionedFleet.LONG_FUNCTION))
+                                .filter(call -> call.state() == InvocationState.PLACED)
+                                .filter(call -> worker.name().equals(call.worker()))
+                                .count()
+                        >= 2;
+    }
+
     private void pastGrace() {
         final DrillLoad runs =
                 ctx.load(
@@ -147,7 +161,7 @@ final class WorkerCuts {
                                 .withRunTime(LONG_RUN)
                                 .withRate(LONG_RATE)
                                 .withDeadline(LONG_RUN.multipliedBy(3)));
-        ctx.await("runs on " + before.name(), () -> worker.counter("berth-worker-running") >= 2);
+        ctx.await("runs on " + before.name(), this::hasLongRuns);
         final List<String> others = new ArrayList<>(fleet.everyone());
         others.remove(worker.name());
         cuts.cut(worker.name(), others);
