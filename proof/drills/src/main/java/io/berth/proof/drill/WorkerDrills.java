@@ -92,11 +92,14 @@ public final class WorkerDrills {
                 ctx.shape(ctx.name() + "-once")
                         .withRate(halfRate(ctx))
                         .withRunTime(Duration.ofMillis(100));
-        final DrillLoad once = ctx.load(half);
-        final DrillLoad safe = ctx.load(half.withFunction(ctx.name() + "-safe").withSafeToRepeat());
+
         // Long enough that what runs there is still running when it is struck.
         final DrillLoad limited =
                 atLimit(ctx, function, Math.min(MOST_RUN_MS, timeout.toMillis() * 4 / 5));
+        // First: among many starts on a small machine one may time out, and go to another zone.
+        struck.awaitRunning(function, slots(ctx));
+        final DrillLoad once = ctx.load(half);
+        final DrillLoad safe = ctx.load(half.withFunction(ctx.name() + "-safe").withSafeToRepeat());
         once.awaitMoreEnds(3 * halfRate(ctx));
         struck.awaitRunning(function, slots(ctx));
         final long strikeNs = ctx.strike(Signal.KILL, victims);
