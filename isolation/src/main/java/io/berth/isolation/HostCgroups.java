@@ -9,15 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Finds the cgroup below which this process may make its own. Changes nothing.
  *
  * @param proc where the proc file system is.
+ * @param systemctl the program that asks systemd.
  */
-record HostCgroups(Path proc) {
-    static final HostCgroups REAL = new HostCgroups(Path.of("/proc"));
+record HostCgroups(Path proc, String systemctl) {
+    static final HostCgroups REAL = new HostCgroups(Path.of("/proc"), "systemctl");
+    private static final Pattern UNIT_OF_USER = Pattern.compile(".*/user@(\\d+)\\.service/.+");
     private static final List<String> NEEDED = List.of("memory", "pids");
     private static final String UNIFIED = "";
 
@@ -123,6 +127,7 @@ record HostCgroups(Path proc) {
     private boolean isDelegated(final Path directory) {
         return hierarchies().stream().anyMatch(mount -> mount.mountPoint.equals(directory))
                 || isMarked(directory)
+                || isDelegatedByUsersSystemd(directory)
                 || !KernelFiles.isRoot(proc.resolve("self")) && holdsOnlyUs(directory);
     }
 
@@ -133,6 +138,30 @@ record HostCgroups(Path proc) {
         } catch (final IOException
                 | IllegalArgumentException
                 | UnsupportedOperationException unmarked) {
+            return false;
+        }
+    }
+
+    /** It marks nothing in Debian 12, and a local cluster's scope holds more than one worker. */
+    private boolean isDelegatedByUsersSystemd(final Path directory) {
+        final Matcher user = UNIT_OF_USER.matcher(directory.toString());
+        if (!user.matches()) {
+            return false;
+        }
+        final List<String> ask =
+                List.of(
+                        "env",
+                        "XDG_RUNTIME_DIR=/run/user/" + user.group(1),
+                        systemctl,
+                        "--user",
+                        "show",
+                        "--property=Delegate",
+                        "--value",
+                        "--",
+                        directory.getFileName().toString());
+        try {
+            return Programs.run(ask, "").equals("yes");
+        } catch (final IOException unanswered) {
             return false;
         }
     }

@@ -27,7 +27,7 @@ class CgroupsTest {
 
     @BeforeEach
     void makeUpAUnitOnVersion2() throws IOException {
-        host = new HostCgroups(root.resolve("proc"));
+        host = new HostCgroups(root.resolve("proc"), root.resolve("systemctl").toString());
         put(
                 "proc/self/mountinfo",
                 "1 0 8:1 / / rw - ext4 /dev/a rw\n30 1 0:26 / "
@@ -101,6 +101,36 @@ class CgroupsTest {
         put(UNIT + "cgroup.procs", "1\n" + SELF);
         Files.setAttribute(root.resolve(UNIT), "user:delegate", new byte[] {'1'});
         assertEquals(List.of(root.resolve(UNIT)), host.find().directories());
+    }
+
+    @Test
+    void shouldTakeASharedCgroupOnlyIfTheUsersSystemdSaysThatItIsDelegated() throws IOException {
+        final String apps = "/user.slice/user-7.slice/user@7.service/app.slice/";
+        put(
+                "systemctl",
+                """
+                #!/bin/sh
+                case "$XDG_RUNTIME_DIR $*" in
+                  "/run/user/7 --user show --property=Delegate --value -- cell.scope") echo yes ;;
+                  *terminal.scope) echo no ;;
+                  *) exit 1 ;;
+                esac""");
+        Scripts.readable(root.resolve("systemctl"));
+        for (final String scope : List.of("terminal.scope", "unanswered.scope", "cell.scope")) {
+            cgroup("cgroup" + apps + scope + "/");
+            put("cgroup" + apps + scope + "/cgroup.procs", "1\n" + SELF);
+        }
+
+        for (final String scope : List.of("terminal.scope", "unanswered.scope")) {
+            put("proc/self/cgroup", "0::" + apps + scope);
+            assertTrue(
+                    assertThrows(IOException.class, host::find)
+                            .getMessage()
+                            .endsWith("is not delegated"));
+        }
+        put("proc/self/cgroup", "0::" + apps + "cell.scope");
+        assertEquals(
+                List.of(root.resolve("cgroup" + apps + "cell.scope")), host.find().directories());
     }
 
     @Test
