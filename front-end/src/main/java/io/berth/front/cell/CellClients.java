@@ -23,6 +23,9 @@ public final class CellClients implements AutoCloseable {
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(4);
     private static final int MOST_WORKERS = 1_024;
 
+    /** The client tells a refusal of its key from a time-out by these words alone. */
+    private static final String NOT_ALLOWED = "this key do not allow it";
+
     private final String ingress;
     private final BerthClient calls;
     private final ReentrantLock asking = new ReentrantLock(true);
@@ -70,7 +73,8 @@ public final class CellClients implements AutoCloseable {
     /**
      * Asks the cell, one thread after the other. Blocks.
      *
-     * @throws LambdaError where the cell does not answer, or an argument is wrong.
+     * @throws LambdaError where the cell does not answer or refuses the key, or an argument is
+     *     wrong.
      */
     public <T> T ask(final Function<AdminClient, T> question) {
         awaitTurn();
@@ -80,6 +84,10 @@ public final class CellClients implements AutoCloseable {
             }
             return question.apply(admin);
         } catch (final AdminException ex) {
+            if (ex.getMessage().contains(NOT_ALLOWED)) {
+                throw LambdaError.denied(
+                        "The cell does not know this front end as an owner of the tenant: an operator changes that with 'berth keys add'.");
+            }
             throw LambdaError.service("The front end could not ask the cell: " + ex.getMessage());
         } catch (final IllegalArgumentException ex) {
             throw LambdaError.invalidParameter(ex.getMessage());

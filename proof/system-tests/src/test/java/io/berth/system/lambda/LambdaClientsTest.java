@@ -293,6 +293,9 @@ class LambdaClientsTest {
                 refusal(() -> call.accept(signing(new AccessKey(key.id(), "", "wrong")))));
         final AccessKey other = new AccessKeys(home.resolve("access.keys")).all().get(1);
         assertEquals("AccessDeniedException", refusal(() -> call.accept(signing(other))));
+        assertEquals(
+                "AccessDeniedException",
+                refusal(() -> signing(other).getFunction(of -> of.functionName("echo"))));
     }
 
     private static CompletableFuture<String> stream(
