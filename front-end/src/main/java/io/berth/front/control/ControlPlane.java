@@ -53,6 +53,7 @@ public final class ControlPlane {
     /** Tools read these of every function. There are none, and none can be made. */
     private void addAbsent(final Routes routes) {
         final String signing = "/2020-06-30/functions/{name}/code-signing-config";
+        final String signers = "/2020-04-22/code-signing-configs";
         final String events = "/2019-09-25/functions/{name}/event-invoke-config";
         final String sources = "/2015-03-31/event-source-mappings";
         final String layers = "/2018-10-31/layers";
@@ -87,7 +88,11 @@ public final class ControlPlane {
                         sources,
                         "EventSourceMappings",
                         layers,
-                        "Layers")
+                        "Layers",
+                        layers + "/{name}/versions",
+                        "LayerVersions",
+                        signers,
+                        "CodeSigningConfigs")
                 .forEach(
                         (path, field) ->
                                 routes.addBlocking(
@@ -96,6 +101,8 @@ public final class ControlPlane {
                                         request -> Response.json(200, Map.of(field, List.of()))));
         Map.of(
                         signing,
+                        "Code signing",
+                        signers,
                         "Code signing",
                         events,
                         "An EventInvokeConfig",
