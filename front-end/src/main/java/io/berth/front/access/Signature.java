@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The Authorization header of AWS Signature Version 4. */
 record Signature(
@@ -56,20 +57,29 @@ record Signature(
         return new TreeSet<>(Arrays.asList(signedHeaders.toLowerCase(Locale.ROOT).split(";")));
     }
 
+    /** The body is always hashed: what a header says of its hash proves nothing. */
     boolean isOf(final Request request, final String secret) {
+        final String path = path(request.rawPath());
+        final String bodyHash = Sha256.of(request.body());
+        // curl 7 leaves the colon before an alias as it is. No other path has this form.
+        return Stream.of(path, path.replace("%3A", ":"))
+                .distinct()
+                .anyMatch(form -> signs(canonical(request, form, bodyHash), request, secret));
+    }
+
+    private boolean signs(final String canonical, final Request request, final String secret) {
         final String signed =
                 String.join(
                         "\n",
                         ALGORITHM,
                         request.header(DATE),
                         String.join("/", day, region, service, END),
-                        Sha256.of(canonical(request).getBytes(ISO_8859_1)));
+                        Sha256.of(canonical.getBytes(ISO_8859_1)));
         return Hashes.areEqual(
                 Hashes.hmacChainHex("AWS4" + secret, day, region, service, END, signed), value);
     }
 
-    /** The body is always hashed: what a header says of its hash proves nothing. */
-    private String canonical(final Request request) {
+    private String canonical(final Request request, final String path, final String bodyHash) {
         final StringBuilder headers = new StringBuilder();
         for (final String name : headerNames()) {
             final String values = String.join(",", request.headers().getAll(name));
@@ -81,11 +91,11 @@ record Signature(
         return String.join(
                 "\n",
                 request.method(),
-                path(request.rawPath()),
+                path,
                 query(request.query()),
                 headers,
                 signedHeaders,
-                Sha256.of(request.body()));
+                bodyHash);
     }
 
     /** Clients encode the encoded path once more, and leave empty segments out. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -67,6 +68,15 @@ class GatesTest {
     }
 
     private static String signed(final AccessKey key, final long laterS, final String service) {
+        return signed(key, laterS, service, TARGET, true);
+    }
+
+    private static String signed(
+            final AccessKey key,
+            final long laterS,
+            final String service,
+            final String target,
+            final boolean encodesPath) {
         final SdkHttpRequest request =
                 AwsV4HttpSigner.create()
                         .sign(
@@ -79,7 +89,7 @@ class GatesTest {
                                                                 .method(SdkHttpMethod.POST)
                                                                 .uri(
                                                                         "http://localhost:9000"
-                                                                                + TARGET)
+                                                                                + target)
                                                                 .putHeader("X-Note", "two  blanks")
                                                                 .build())
                                                 .payload(
@@ -90,6 +100,9 @@ class GatesTest {
                                                 .putProperty(
                                                         AwsV4HttpSigner.REGION_NAME, "eu-west-1")
                                                 .putProperty(
+                                                        AwsV4HttpSigner.DOUBLE_URL_ENCODE,
+                                                        encodesPath)
+                                                .putProperty(
                                                         AwsV4HttpSigner.SIGNING_CLOCK,
                                                         Clock.fixed(
                                                                 NOW.plusSeconds(laterS),
@@ -97,7 +110,7 @@ class GatesTest {
                         .request();
         final List<String> headers = new ArrayList<>();
         request.forEachHeader((name, values) -> headers.add(name + ": " + values.get(0)));
-        return Peer.request("POST " + TARGET, "[1]", headers.toArray(String[]::new));
+        return Peer.request("POST " + target, "[1]", headers.toArray(String[]::new));
     }
 
     private String answerTo(final String request) throws IOException {
@@ -133,6 +146,15 @@ class GatesTest {
     void shouldRefuseWhatWasChangedAfterSigning(final String signed, final String sent)
             throws IOException {
         assertEquals(INVALID, answerTo(signed(serveWithKey(), 0, "lambda").replace(signed, sent)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldTakeTheColonOfAnAliasAsSdksAndAsCurlSignIt(final boolean encodesPath)
+            throws IOException {
+        final String request = signed(serveWithKey(), 0, "lambda", "/api/f:live", encodesPath);
+        assertEquals("200 shop in eu-west-1", answerTo(request));
+        assertEquals(INVALID, answerTo(request.replace("f:live", "f%3Alive")));
     }
 
     @Test
