@@ -29,12 +29,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +93,7 @@ class SdkRepeatsTest {
 
         repeatByHand();
         outlastTimeoutAndFrontEnd();
+        repeatABookedCall();
         killUnderLoad(cell.sdk(proxy.url()));
 
         final List<String> runs = runs();
@@ -106,7 +109,7 @@ class SdkRepeatsTest {
         final HistoryReport report =
                 HistoryChecker.check(
                         cell.cluster().history().recorded(false), CheckerSettings.lenient());
-        assertEquals(Map.of(), report.byPromise(), report::toString);
+        assertTrue(report.holds(), report::complaint);
         assertTrue(report.runs() >= runs.size(), report::toString);
     }
 
@@ -151,6 +154,26 @@ class SdkRepeatsTest {
         assertEquals(200, patient.get());
         assertEquals(5, runs().size());
         cell.restartFrontEnds();
+    }
+
+    /** The calls of one booking share an id, and the log knows of none but the first. */
+    private void repeatABookedCall() {
+        final Set<String> ids = new HashSet<>();
+        cell.await(
+                "a booked call",
+                () -> IntStream.range(0, 20).anyMatch(i -> !ids.add(callOfSlow())));
+        final List<String> before = runs();
+        final String booked = before.get(before.size() - 1);
+        assertEquals(payload(booked, 0), attempt(1, INVOKE, booked, 2, 0).join().body());
+        assertEquals(before, runs());
+    }
+
+    private String callOfSlow() {
+        return attempt(0, INVOKE, UUID.randomUUID().toString(), 1, 0)
+                .join()
+                .headers()
+                .firstValue("X-Berth-Call-Id")
+                .orElseThrow();
     }
 
     private void killUnderLoad(final LambdaClient sdk) throws Exception {
@@ -209,7 +232,7 @@ class SdkRepeatsTest {
         }
     }
 
-    private Future<HttpResponse<String>> attempt(
+    private CompletableFuture<HttpResponse<String>> attempt(
             final int frontEnd,
             final String path,
             final String name,
