@@ -8,6 +8,8 @@ from typing import Any
 
 
 def handler(event: Any, context: Any) -> Any:
+    if event.get("rawPath") == "/":
+        return json.loads(event["body"])
     if "say" in event:
         print(event["say"], flush=True)
     if "fail" in event:

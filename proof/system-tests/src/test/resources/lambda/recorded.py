@@ -5,8 +5,10 @@ import base64
 import json
 import re
 import sys
+from http.client import HTTPConnection, HTTPResponse
 from pathlib import Path
 from typing import Any, Iterator
+from urllib.parse import urlsplit
 
 from with_boto3 import client, create, invoke
 
@@ -103,6 +105,62 @@ def function_errors() -> None:
     compare("lambda_too_large_response", "invoke_result", invoke("f", {"bytes": 7 << 20}))
 
 
+def post(url: str, rest: str, body: Any, headers: dict[str, str]) -> HTTPResponse:
+    address = urlsplit(url)
+    connection = HTTPConnection(address.netloc)
+    headers = headers | {"Content-Type": "application/json"}
+    connection.request("POST", address.path + rest, json.dumps(body), headers)
+    return connection.getresponse()
+
+
+def url_answers(url: str) -> None:
+    for case, result in {
+        "dict": {"hello": "world"},
+        "http-response": {"statusCode": 200, "body": "body123"},
+        "http-response-json": {"statusCode": 200, "body": '{"hello": "world"}'},
+        "list-mixed": ["hello", 3, True],
+        "string": "hello",
+        "integer": 3,
+        "float": 3.1,
+        "boolean": True,
+    }.items():
+        answer = post(url, "", result, {})
+        text = answer.read().decode()
+        seen = {
+            "statuscode": answer.status,
+            "headers": {name: answer.headers[name] for name in ("Content-Length", "Content-Type")},
+            "content": json.loads(text) if text.startswith("{") else text,
+        }
+        compare(f"lambda_url_invocation[{case}]", "lambda_url_invocation", seen)
+
+
+def url_event(url: str) -> None:
+    headers = {
+        "Accept": "*/*",
+        "Accept-Encoding": "gzip, deflate",
+        "ExTrA-HeadErs": "With WeiRd CapS",
+        "User-Agent": "test/echo",
+    }
+    rest = "pa2%Fth/1?q=query&multiQuery=foo&multiQuery=%2Fbar"
+    event = json.load(post(url, rest, {"foo": "bar"}, headers))
+    seen = {
+        "args": event["queryStringParameters"],
+        "data": json.loads(event["body"]),
+        "domain": event["requestContext"]["domainName"],
+        "headers": event["headers"],
+        "method": event["requestContext"]["http"]["method"],
+        "origin": event["requestContext"]["http"]["sourceIp"],
+        "path": event["requestContext"]["http"]["path"],
+    }
+    compare("lambda_url_echo_http_fixture_default", "url_response", seen)
+
+
+def urls() -> None:
+    url = client.create_function_url_config(FunctionName="f", AuthType="NONE")["FunctionUrl"]
+    url_answers(url)
+    url_event(url)
+
+
 def refusals() -> None:
     compare("invoke_exceptions", "invoke_function_doesnotexist", invoke("doesnotexist"))
     compare("lambda_alias_moving", "invocation_exc_not_existent", invoke("f:non-existent-alias"))
@@ -129,5 +187,6 @@ def names() -> None:
 if __name__ == "__main__":
     results()
     function_errors()
+    urls()
     refusals()
     names()
