@@ -57,13 +57,31 @@ final class ConcurrencyLimits {
     }
 
     /**
+     * Not for a function with bookings: they serve calls whose requests still wait here.
+     *
+     * @return the limit whose free slots are all wanted by calls that wait for the function, as in
+     *     a burst while its sandboxes start; NONE where there is none.
+     */
+    RejectReason spokenFor(final int function) {
+        final long left = grantable(function);
+        if (!state.level.isAtLeast(2)
+                || functions.get(function, FunctionTable.QUEUED) < left
+                || functions.get(function, FunctionTable.BOOKED) > 0) {
+            return RejectReason.NONE;
+        }
+        if (ofTenant(function) == left) {
+            return RejectReason.TENANT_CONCURRENCY;
+        }
+        return isReserved(function)
+                ? RejectReason.FUNCTION_CONCURRENCY
+                : RejectReason.UNRESERVED_CONCURRENCY;
+    }
+
+    /**
      * @return slots that the function could be granted now if no other took any; not below 0.
      */
     long grantable(final int function) {
-        final int tenant = functions.get(function, FunctionTable.TENANT);
-        final long ofTenant =
-                (long) tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT)
-                        - tenants.get(tenant, TenantTable.IN_FLIGHT);
+        final long ofTenant = ofTenant(function);
         final long ofFunction = ofFunction(function);
         final long least = ofTenant < ofFunction ? ofTenant : ofFunction;
         return least > 0 ? least : 0;
@@ -94,6 +112,12 @@ final class ConcurrencyLimits {
         final int base = functions.baseOf(function);
         return functions.get(base, FunctionTable.ENDING)
                 + functions.get(base, FunctionTable.VERSIONS_ENDING);
+    }
+
+    private long ofTenant(final int function) {
+        final int tenant = functions.get(function, FunctionTable.TENANT);
+        return (long) tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT)
+                - tenants.get(tenant, TenantTable.IN_FLIGHT);
     }
 
     private long ofFunction(final int function) {
@@ -215,12 +239,9 @@ final class ConcurrencyLimits {
      */
     boolean freedForOthers(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
-        final long left =
-                (long) tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT)
-                        - tenants.get(tenant, TenantTable.IN_FLIGHT);
         return !isReserved(function)
                 || functions.sharesLimit(function)
-                || left <= tenants.get(tenant, TenantTable.QUEUED);
+                || ofTenant(function) <= tenants.get(tenant, TenantTable.QUEUED);
     }
 
     // ---- changes

@@ -200,7 +200,7 @@ final class RequestHandler {
             core.responses.reject(
                     client, slot, RejectReason.UNKNOWN_FUNCTION, 0, request.functionId, 0, 0);
         } else if (core.limits.isDisabled(function)) {
-            rejectAtLimit(client, slot, function, RejectReason.FUNCTION_DISABLED, 0);
+            rejectAtLimit(client, slot, function, RejectReason.FUNCTION_DISABLED, 0, 0);
         } else if (request.payloadLength > state.settings.maxPayloadLength()) {
             core.responses.reject(
                     client,
@@ -249,10 +249,17 @@ final class RequestHandler {
         final RejectReason limit = core.limits.blocking(function);
         if (limit != RejectReason.NONE) {
             if (!core.recalls.mayServe(client, function, request.flags, limit)) {
-                rejectAtLimit(client, slot, function, limit, Limits.RETRY_CONCURRENCY_NS);
+                rejectAtLimit(client, slot, function, limit, Limits.RETRY_CONCURRENCY_NS, 0);
                 return Wait.NOT;
             }
             return isQueueOpen(client, slot, function) ? Wait.BRIEFLY : Wait.NOT;
+        }
+        final RejectReason spokenFor = core.limits.spokenFor(function);
+        if (spokenFor != RejectReason.NONE
+                && !core.recalls.mayServe(client, function, request.flags, spokenFor)) {
+            final long waiting = state.functions.get(function, FunctionTable.QUEUED);
+            rejectAtLimit(client, slot, function, spokenFor, Limits.RETRY_CONCURRENCY_NS, waiting);
+            return Wait.NOT;
         }
         return isQueueOpen(client, slot, function)
                 ? waitForSandbox(client, slot, function, request)
@@ -264,14 +271,15 @@ final class RequestHandler {
             final int slot,
             final int function,
             final RejectReason limit,
-            final long retryAfterNs) {
+            final long retryAfterNs,
+            final long waiting) {
         core.responses.reject(
                 client,
                 slot,
                 limit,
                 retryAfterNs,
                 core.limits.owner(function, limit),
-                core.limits.current(function, limit),
+                core.limits.current(function, limit) + waiting,
                 core.limits.allowed(function, limit));
     }
 

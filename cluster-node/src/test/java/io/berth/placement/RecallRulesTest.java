@@ -55,6 +55,15 @@ class RecallRulesTest {
         return placed;
     }
 
+    @Test
+    void shouldCountNoWaitingRequestAgainstALimitWhereBookingsMayHaveServedItsCall() {
+        final long function = limited(2);
+        book(first, function);
+        ask(first, function, MAY_BOOK);
+        ask(first, function, MAY_BOOK);
+        assertEquals(List.of(), cell.out.all("rejected"));
+    }
+
     private void end(final Said booking) {
         worker.bookingOver(WorkerEventKind.BOOKING_ENDED, booking, 1);
     }

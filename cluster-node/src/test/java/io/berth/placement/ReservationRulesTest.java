@@ -178,6 +178,41 @@ class ReservationRulesTest {
         assertLimit(cell.out.only("rejected"), RejectReason.FUNCTION_CONCURRENCY, own, 2, 2);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "2, 9, FUNCTION_CONCURRENCY",
+        "0, 2, TENANT_CONCURRENCY",
+        "7, 9, UNRESERVED_CONCURRENCY"
+    })
+    void shouldRejectWhatABurstBringsBeyondALimitWhileSandboxesStart(
+            final int reserved, final int ofTenant, final RejectReason reason) {
+        floor(0);
+        tenantLimit(ofTenant);
+        final long own = cell.function(FunctionMaker.named("own").reserved(reserved).settings());
+        final long other = cell.function(FunctionMaker.named("other").settings());
+        final long function = reason == RejectReason.FUNCTION_CONCURRENCY ? own : other;
+        invoke(function, 0, 1, 0);
+        for (int slot = 1; slot < 8; slot++) {
+            client.invoke(slot, nextSequence++, function, 0);
+        }
+        startAll();
+
+        assertEquals(2, placed(function));
+        assertEquals(6, cell.out.all("rejected").size());
+        assertLimit(cell.out.last("rejected"), reason, function == own ? own : 0, 2, 2);
+    }
+
+    @Test
+    void shouldLetABurstWaitAtTheFirstLevel() {
+        final Cell own = Cell.startedAtLevel(1);
+        final long function = own.function(FunctionMaker.named("f").reserved(1).settings());
+        own.worker("w");
+        final Cell.Client caller = own.client();
+        caller.invoke(0, 1, function, 0);
+        caller.invoke(1, 1, function, 0);
+        assertEquals(2, own.out.all("waiting").size());
+    }
+
     @Test
     void shouldWakeOnlyWhoCanUseAFreedSlot() {
         floor(0);

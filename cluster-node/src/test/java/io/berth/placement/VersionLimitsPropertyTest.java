@@ -20,9 +20,12 @@ import io.berth.wire.Route;
 import io.berth.wire.SplitMix;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,9 @@ class VersionLimitsPropertyTest {
 
         /** Placements whose last word the worker has not said. */
         private final List<Said> held = new ArrayList<>();
+
+        /** By request slot: the function of each call that has been neither placed nor rejected. */
+        private final Map<Long, Long> open = new HashMap<>();
 
         private final Deque<Runnable> commands = new ArrayDeque<>();
         private final Set<Long> commandNumbers = new HashSet<>();
@@ -115,6 +121,7 @@ class VersionLimitsPropertyTest {
                                     : operator.resolve("f:" + Qualifier.nameOf(version()))
                                             .functionId;
                     judge();
+                    open.put((long) step, function);
                     clients.get(random.nextInt(2))
                             .invoke(
                                     step,
@@ -196,15 +203,23 @@ class VersionLimitsPropertyTest {
                 switch (said.name()) {
                     case "placed" -> {
                         held.add(said);
+                        open.remove(said.longArg(2));
                         assertTrue(
                                 said.longArg(10) == neighbour || inFlight() <= reserved,
                                 "granted beyond the reservation");
                     }
                     case "rejected" -> {
+                        final Long function = open.remove(said.longArg(2));
                         if (said.args()[4] == RejectReason.FUNCTION_CONCURRENCY) {
                             refused++;
-                            assertEquals(inFlight(), said.longArg(7));
-                            assertTrue(inFlight() >= reserved, "refused below the reservation");
+                            final long waiting =
+                                    inFlight() < reserved
+                                            ? Collections.frequency(open.values(), function)
+                                            : 0;
+                            assertEquals(inFlight() + waiting, said.longArg(7));
+                            assertTrue(
+                                    inFlight() + waiting >= reserved,
+                                    "refused below the reservation");
                         }
                     }
                     case "startSandbox" -> later(said, WorkerEventKind.STARTED);

@@ -206,8 +206,9 @@ final class Admission {
                             new Limit(reason, 0, cell.open.size(), cell.settings.maxInvocations()),
                             RETRY_NS);
             case "TENANT_CONCURRENCY", "FUNCTION_CONCURRENCY", "UNRESERVED_CONCURRENCY" -> {
-                checkThat(!mayWait && !isBelow, "it is below the limits, or may wait", answer);
-                checkLimit(answer, cell.limit(function), RETRY_CONCURRENCY_NS);
+                checkThat(!mayWait, "it may wait", answer);
+                checkLimit(
+                        answer, cell.limit(function, isBelow ? queued : 0), RETRY_CONCURRENCY_NS);
             }
             case "QUEUE_FULL" ->
                     checkLimit(

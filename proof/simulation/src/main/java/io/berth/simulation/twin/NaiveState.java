@@ -120,24 +120,30 @@ abstract class NaiveState {
 
     /** The limit that keeps the function from one more slot, as a rejection tells it. */
     Limit limit(final Function function) {
+        return limit(function, 0);
+    }
+
+    /** The same where so many calls that wait count as if they held slots. */
+    Limit limit(final Function function, final long waiting) {
         final Tenant tenant = function.tenant;
         if (function.isOff()) {
             return new Limit("FUNCTION_DISABLED", function.id, inFlight(function), 0);
         }
-        if (inFlight(tenant) >= tenant.limit) {
-            return new Limit("TENANT_CONCURRENCY", tenant.index, inFlight(tenant), tenant.limit);
+        if (inFlight(tenant) + Math.min(waiting, grantable(function)) >= tenant.limit) {
+            return new Limit(
+                    "TENANT_CONCURRENCY", tenant.index, inFlight(tenant) + waiting, tenant.limit);
         }
         if (function.isReserved()) {
             return new Limit(
                     "FUNCTION_CONCURRENCY",
                     function.id,
-                    inFlight(function),
+                    inFlight(function) + waiting,
                     function.settings.reservedConcurrency());
         }
         return new Limit(
                 "UNRESERVED_CONCURRENCY",
                 tenant.index,
-                unreservedInFlight(tenant),
+                unreservedInFlight(tenant) + waiting,
                 Math.max(0, tenant.limit - reserved(tenant, null)));
     }
 
