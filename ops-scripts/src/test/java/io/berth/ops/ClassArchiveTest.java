@@ -11,9 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The archive of classes of {@code bin/berth}, with a Java that only writes what it is told. */
+/** {@code bin/berth} and its archive of classes, with a Java that only writes what it is told. */
 class ClassArchiveTest {
     private static final String JAVA =
             """
@@ -23,6 +27,7 @@ class ClassArchiveTest {
                 -XX:DumpLoadedClassList=*) echo java/lang/Object >"${option#*=}" ;;
                 -XX:SharedArchiveFile=*) echo made >>"$(dirname "$0")/made"; echo x >"${option#*=}" ;;
                 --enable-native-access=*) printf native ;;
+                invoke) locale charmap 2>&1 ;;
               esac
             done
             """;
@@ -73,15 +78,32 @@ class ClassArchiveTest {
     /** Else a newer Java puts four lines of warnings above the report. */
     @Test
     void shouldLetTheDoctorLoadNativeCode() throws Exception {
+        assertEquals("native", outputOf(berth("doctor")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LANG,''", "LC_ALL,C", "LANG,xx_XX.UTF-8", "LC_TIME,xx_XX.UTF-8"})
+    @EnabledOnOs(OS.LINUX)
+    void shouldTakeArgumentsAsUtf8WhereNoLocaleWorks(final String variable, final String value)
+            throws Exception {
+        final ProcessBuilder builder = berth("invoke");
+        builder.environment().keySet().removeIf(name -> name.matches("LANG|LC_.*"));
+        builder.environment().put("LANG", "C.UTF-8");
+        builder.environment().put(variable, value);
+
+        assertEquals("UTF-8\n", outputOf(builder));
+    }
+
+    private ProcessBuilder berth(final String command) {
         final ProcessBuilder builder =
                 new ProcessBuilder(
                         "/bin/bash",
                         "-euc",
-                        "cp -R src/main/dist/bin \"$0\"; bash \"$0/bin/berth\" doctor",
-                        directory.toString());
+                        "cp -R src/main/dist/bin \"$0\"; bash \"$0/bin/berth\" \"$1\"",
+                        directory.toString(),
+                        command);
         builder.environment().put("BERTH_JAVA_HOME", javaHome.toString());
-
-        assertEquals("native", outputOf(builder));
+        return builder;
     }
 
     private Path archive() throws Exception {
