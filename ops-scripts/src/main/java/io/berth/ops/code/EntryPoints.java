@@ -71,15 +71,27 @@ final class EntryPoints {
         } else {
             search.findRuntime(archive);
         }
-        return search.only();
+        final EntryPoint entry = search.only();
+        if (given.handler() == null
+                && entry.runtime() == FunctionRuntime.PYTHON
+                && !entry.isIn(archive.names())) {
+            throw new BadCode(
+                    "Python can't import "
+                            + entry.handler().replaceFirst("\\w+$", "py")
+                            + ": rename it, with no dot but that of .py");
+        }
+        return entry;
     }
 
     private void findRuntime(final Archive archive) throws IOException {
-        final String className = given.handler().replace('.', '/');
+        final String className = given.handler().replaceFirst("::handle$", "").replace('.', '/');
         final String classFile = className + ".class";
         if (archive.names().contains(classFile)) {
             archive.read(OWN_CLASS.asMatchPredicate().or(classFile::equals), this::look);
-            lookAtClass(className);
+            // Lambda's client needs the method that is named; Berth's interface has only this one.
+            if (!given.handler().contains("::") || typesOf(className).contains(BERTH)) {
+                lookAtClass(className);
+            }
         }
         if (given.runtime() != null) {
             add(1, given);

@@ -79,6 +79,7 @@ class LocalCodeTest {
                 "a.py:def handler(;b.js:exports.handler = | | --handler a.handler, or --runtime node --handler b.handler",
                 "a.py:print(1) | | no handler is found",
                 "a.py:def handler( | b.handler | no file of the code fits",
+                "cart.v2.py:def handler( | | import cart.v2.py: rename it",
                 "bootstrap:#!/bin/sh^~ | | LF line ends",
                 "bootstrap:\uFEFF#!/bin/sh | | byte order mark",
                 "pom.xml: | | mvn package",
@@ -91,7 +92,7 @@ class LocalCodeTest {
         assertTrue(line.contains(advice), line);
     }
 
-    /** Compiles classes of the package shop beside stand-ins for Lambda's interfaces. */
+    /** Compiles classes of the package shop beside stand-ins for the interfaces of handlers. */
     private Path compiled(final String classes) throws IOException {
         final String lambda = "com.amazonaws.services.lambda.runtime";
         final Path out = dir.resolve("classes");
@@ -100,6 +101,10 @@ class LocalCodeTest {
         for (final String name : List.of("RequestHandler", "RequestStreamHandler")) {
             arguments.add(source(name, "package " + lambda + "; public interface " + name + " {}"));
         }
+        arguments.add(
+                source(
+                        "FunctionHandler",
+                        "package io.berth.worker.function; public interface FunctionHandler {}"));
         arguments.add(source("Shop", "package shop; import " + lambda + ".*; " + classes));
         assertEquals(
                 0,
@@ -154,6 +159,16 @@ class LocalCodeTest {
         assertEquals(
                 "java shop.Cart",
                 entry(new SourceTree(classes).pack(dir.resolve("shop.jar")).file(), null));
+    }
+
+    @Test
+    void shouldTakeAHandlerThatIsNamedWithItsMethod() throws IOException {
+        final Path classes =
+                compiled(
+                        "class Cart implements io.berth.worker.function.FunctionHandler {} class Till implements RequestHandler {}");
+
+        assertEquals("handler shop.Cart", entry(classes, "shop.Cart::handle"));
+        assertEquals("java shop.Till::handle", entry(classes, "shop.Till::handle"));
     }
 
     @Test
