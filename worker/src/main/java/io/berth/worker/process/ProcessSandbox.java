@@ -23,9 +23,13 @@ final class ProcessSandbox implements ActiveSandbox {
     private final SandboxSpec spec;
     private final NoticeQueue notices;
     private final RunLog log;
+    private final long begunNs = System.nanoTime();
     private EventLoop loop;
     private RuntimeSession session;
     private boolean isStopped;
+
+    /** What the worker does for it before the launch; null: that has failed. */
+    private volatile String step = "fetching and unpacking its code";
 
     ProcessSandbox(final SandboxSpec spec, final NoticeQueue notices, final RunLog log) {
         this.spec = spec;
@@ -38,6 +42,7 @@ final class ProcessSandbox implements ActiveSandbox {
         CodeCache.Code code = null;
         try {
             code = host.code(spec);
+            step = "preparing its runtime and isolation";
             final Launcher launcher = host.launcher();
             final GuestSpec program =
                     host.runtimes().guest(spec, code, launcher.codePath(code.directory()));
@@ -81,6 +86,7 @@ final class ProcessSandbox implements ActiveSandbox {
     }
 
     private synchronized void fail(final StartProblem problem) {
+        step = null;
         if (session != null) {
             loop.execute(() -> session.notLaunched(problem));
         } else if (isStopped) {
@@ -104,9 +110,22 @@ final class ProcessSandbox implements ActiveSandbox {
     public synchronized void stop() {
         isStopped = true;
         if (session == null) {
+            tellIfSlow();
             notices.stopped(spec.id()); // a download may go on, for the next start
         } else {
             loop.execute(session::stop);
+        }
+    }
+
+    private void tellIfSlow() {
+        final long tookNs = System.nanoTime() - begunNs;
+        if (step != null && tookNs > RuntimeSession.SLOW_START_NS) {
+            final String text =
+                    "Sandbox.Timedout: after "
+                            + Math.round(tookNs / 1e9)
+                            + " s the worker was still "
+                            + step;
+            notices.problem(spec, StartProblem.of(spec, false, text));
         }
     }
 }

@@ -42,7 +42,7 @@ final class RuntimeSession {
     private static final long CLOSE_GRACE_MS = 500;
 
     /** A start that is stopped sooner is no longer needed, rather than too slow. */
-    private static final long SLOW_START_NS = 2_000 * MS;
+    static final long SLOW_START_NS = 2_000 * MS;
 
     /** The protocol has read the clock a moment before the run did. */
     private static final long CLOCK_MARGIN_NS = 50 * MS;
@@ -54,6 +54,10 @@ final class RuntimeSession {
 
     /** Runtimes put it into paths as it is. */
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_-]+");
+
+    /** What dash and bash say of a file that is there, but needs one that is not. */
+    private static final Pattern NO_INTERPRETER =
+            Pattern.compile("/bootstrap: (cannot execute: required file )?not found$");
 
     private final SandboxSpec spec;
     private final boolean isHandler;
@@ -179,8 +183,7 @@ final class RuntimeSession {
         final FunctionError cause =
                 fault == null ? FunctionError.ended(end, spec.memoryMb()) : fault;
         if (!isReady) {
-            failStart(
-                    StartProblem.of(spec, true, cause + (fault == null ? output.lastWords() : "")));
+            failStart(StartProblem.of(spec, true, cause + (fault == null ? lastWords() : "")));
             return;
         }
         if (runs.isEmpty() && isUnasked) {
@@ -198,6 +201,14 @@ final class RuntimeSession {
         }
         log.close();
         notices.stopped(spec.id(), last);
+    }
+
+    private String lastWords() {
+        final String words = output.lastWords();
+        return NO_INTERPRETER.matcher(words).find()
+                ? words
+                        + "; the file is there, but the sandbox lacks the interpreter of its #! line, or the C library that it was built for"
+                : words;
     }
 
     private void failStart(final StartProblem problem) {

@@ -260,6 +260,7 @@ class RuntimesTest extends RealProcesses {
         PROVIDED | f   | bootstrap | #!/bin/sh\\r\\ntrue   | save it with LF
         PROVIDED | f   | bootstrap | \uFEFF#!/bin/sh       | byte order mark
         PROVIDED | f   | bootstrap | #!/bin/sh\\ntrue      | exited without providing a reason
+        PROVIDED | f   | bootstrap | #!/usr/bin/absent     | interpreter
         PROVIDED | f   | bootstrap | #!/bin/sh\\nabsent    | exit status 127; it printed:
         """)
     void shouldSayWhyAFunctionDoesNotStart(
