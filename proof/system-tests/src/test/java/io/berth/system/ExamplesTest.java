@@ -137,6 +137,7 @@ class ExamplesTest {
         assertHas(result("functions describe node --json", report), "deployment2");
         assertHas(Files.readString(report), "\"version\"");
         assertHas(berth("functions set node --label", "").out(), "nothing changed");
+        assertHas(result("functions describe node"), "labelsruntime=node");
         assertHas(result("invoke node --payload {}"), "x://new/untitled");
         assertHas(result("functions describe node"), "{BASE_URL=***,TOKEN=***}");
         assertHas(

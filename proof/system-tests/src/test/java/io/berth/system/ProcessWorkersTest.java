@@ -22,7 +22,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Functions in processes on a real cell: what their callers are told, and a worker's death. */
+/** Functions in processes on a real cell: what their callers are told, and workers that fail. */
 @Tag("long")
 class ProcessWorkersTest {
     @Test
@@ -30,12 +30,7 @@ class ProcessWorkersTest {
         final Drill drill = ProcessFunctions.inProcesses(WorkerDrills.loss(Duration.ofSeconds(5)));
         assumeTrue(drill.obstacle().get().isEmpty(), "python3 is not installed");
         try (Harness cell = new Harness(step -> {})) {
-            cell.start(
-                    new LocalClusterContext()
-                            .nodes(1)
-                            .workers(2)
-                            .records(true)
-                            .nodeProperty("berth.cell.start.timeout", "2m"));
+            start(cell);
             assertPasses(drill, 10, cell.cluster());
 
             final BerthClient client = cell.own(BerthClient.connect(cell.cluster().ingress()));
@@ -60,6 +55,30 @@ class ProcessWorkersTest {
                             .contains("Task timed out after 2.00 seconds"));
             assertEquals("null", client.invoke("drill/app", new byte[0]).join().text());
         }
+    }
+
+    @Test
+    void shouldKeepEveryPromiseWhenAWorkerStallsWithinItsGraceAndPastIt() {
+        final Drill within =
+                ProcessFunctions.inProcesses(
+                        WorkerDrills.stallWithinGrace(Duration.ofMillis(3_500)));
+        final Drill past =
+                ProcessFunctions.inProcesses(WorkerDrills.stallPastGrace(Duration.ofMillis(7_500)));
+        assumeTrue(within.obstacle().get().isEmpty(), "python3 is not installed");
+        try (Harness cell = new Harness(step -> {})) {
+            start(cell);
+            assertPasses(within, 10, cell.cluster());
+            assertPasses(past, 10, cell.cluster());
+        }
+    }
+
+    private static void start(final Harness cell) {
+        cell.start(
+                new LocalClusterContext()
+                        .nodes(1)
+                        .workers(2)
+                        .records(true)
+                        .nodeProperty("berth.cell.start.timeout", "2m"));
     }
 
     private static void deploy(final Harness cell, final String source) {
