@@ -137,6 +137,7 @@ final class Sweeps {
         }
         if (!state.isInUse(worker)) {
             core.scheduler.makesWayInVain(sandbox);
+            core.recalls.outOfReach(sandbox);
         }
         if ((what & BACK_IN_POOL) != 0 && state.isActive(worker)) {
             core.sandboxes.unpark(sandbox);
@@ -151,7 +152,6 @@ final class Sweeps {
                 && !state.isInUse(worker)) {
             // It is expected for nobody any more: whoever counted on it may start another.
             core.scheduler.mark(sandboxes.get(sandbox, SandboxTable.FUNCTION));
-            core.recalls.outOfReach(sandbox);
         }
     }
 

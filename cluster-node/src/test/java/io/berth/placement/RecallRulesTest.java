@@ -244,6 +244,19 @@ class RecallRulesTest {
     }
 
     @Test
+    void shouldStartAnotherAtOnceWhenTheWorkerOfAStoppedBookingGetsOutOfReach() {
+        final long function = cell.function("f");
+        book(first, function);
+        ask(second, function, BOTH);
+        live(5_500);
+        assertTrue(cell.out.has("stopSandbox"));
+        cell.worker("w2", 2, 8_192);
+        cell.out.clear();
+        cell.closeSession(worker.session);
+        assertTrue(cell.out.has("startSandbox"));
+    }
+
+    @Test
     void shouldKeepABookingWhenWhoWaitedForItWaitsNoMore() {
         final long function = limited(1);
         final Said booking = book(first, function);
