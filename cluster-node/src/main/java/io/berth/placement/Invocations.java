@@ -349,11 +349,14 @@ final class Invocations {
     /** Its deadline has passed. */
     void rejectLate(final int invocation) {
         final int function = table.get(invocation, InvocationTable.FUNCTION);
+        // A function that hangs in its start has nearly always one that is starting.
+        final int starting =
+                state.level.isAtLeast(2) ? 0 : functions.get(function, FunctionTable.STARTING);
         final boolean isStartFailing =
                 functions.get(function, FunctionTable.BACKOFF_NS) > 0
                         && functions.get(function, FunctionTable.IDLE)
                                         + functions.get(function, FunctionTable.BUSY)
-                                        + functions.get(function, FunctionTable.STARTING)
+                                        + starting
                                 == 0;
         if (isStartFailing) {
             rejectFor(

@@ -372,6 +372,22 @@ class StartFailureRulesTest {
     }
 
     @Test
+    void shouldBlameStartsThatHangAtTheDeadlineThoughTheNextIsUnderWay() {
+        worker("w1", 1_024);
+        final long function = cell.function("f");
+        client.invoke(0, 1, function, Cell.MAY_WAIT, 5_000);
+        client.invoke(1, 1, function, Cell.MAY_WAIT, 15_000);
+        pass(9_000);
+        assertEquals(
+                RejectReason.DEADLINE, cell.out.only("rejected").args()[4], "none has failed yet");
+        takeStart();
+        pass(5_000);
+        assertTrue(hasStart());
+        pass(2_000);
+        assertEquals(RejectReason.START_FAILED, cell.out.last("rejected").args()[4]);
+    }
+
+    @Test
     void shouldNotSuspectAWorkerOfWhatCanStartNowhere() {
         final Cell.Worker worker = worker("w1", 1_024);
         for (int i = 0; i < 5; i++) {

@@ -274,7 +274,8 @@ abstract class NaiveState {
                                 .filter(Box::isOfUse)
                                 .allMatch(
                                         box ->
-                                                isStoppedByChoice(box)
+                                                (isStoppedByChoice(box)
+                                                                || box.is(SandboxState.STARTING))
                                                         && isRejected(invocation, "START_FAILED"));
         if (invocation.client != null && !isFailing) {
             late.put(invocation.client.id + " " + invocation.slot, late(function));
