@@ -127,6 +127,12 @@ class SimulationTest {
         shouldKeepEveryPromiseWhateverFails(seed);
     }
 
+    @Test
+    void shouldBeFollowedByTheTwinWhenASandboxRetiresForACallThatDoesNotWait() {
+        final SimulationSettings settings = SimulationSettings.withSeed(180_344);
+        assertTrue(new Simulation(settings).run().entries() >= settings.entries());
+    }
+
     /** Alone, with bookings, and with shared sandboxes as well. */
     @ParameterizedTest
     @ValueSource(longs = {128, 136, 168})

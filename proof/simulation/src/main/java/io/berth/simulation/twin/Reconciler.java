@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * After each entry: follows the real one's grants, starts and evictions into the twin where they
@@ -103,7 +104,8 @@ final class Reconciler {
         final Map<Function, Integer> queuedBefore = new HashMap<>();
         cell.functions.values().forEach(f -> queuedBefore.put(f, f.queued()));
         recalls.begin();
-        sharing.followRetirements(this::isAnyoneShort);
+        final BooleanSupplier isRoomShort = () -> isRoomWanted || isAnyoneShort();
+        sharing.followRetirements(isRoomShort);
         recalls.followStops(); // what was due, before the starts that make up for it
         final List<String> actual = new ArrayList<>();
         final Set<Function> started = new LinkedHashSet<>();
@@ -136,7 +138,7 @@ final class Reconciler {
                 state.tenants().values().stream().anyMatch(LiveTenant::backlogged);
         final List<Box> evicted = followStops(state, isRoomWanted);
         followGrants(state, isContended);
-        sharing.followRetirements(() -> isRoomWanted || isAnyoneShort());
+        sharing.followRetirements(isRoomShort);
         if (isSettled && !isContended) {
             recalls.checkServed();
         }
