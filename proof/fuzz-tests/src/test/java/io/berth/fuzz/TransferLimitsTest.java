@@ -160,6 +160,19 @@ class TransferLimitsTest {
     }
 
     @Test
+    void shouldLeaveRoomForLongResultsBesideAStreamThatEndsWithAHugePart() {
+        rig = new TransferRig(WHOLE);
+        rig.sandboxId = 1;
+        unread(3 * WHOLE);
+
+        rig.sandboxId = OF_ONE_FUNCTION + 1;
+        call(false);
+        rig.write(begun(), new byte[WINDOW]);
+
+        assertEquals(WINDOW, begun().taken);
+    }
+
+    @Test
     void shouldLeaveRoomForPayloadsBesideAFunctionWhoseUploadsAreSlow() {
         final byte[] largest = new byte[WHOLE];
         for (int i = 1; i <= OF_ONE_FUNCTION + 1; i++) {

@@ -36,10 +36,12 @@ final class Collectors {
     }
 
     /**
-     * Results of ended runs count half: the tails of slow streams are not to keep others waiting.
+     * Results of ended runs count half, and none for more than a whole one: the tails of slow
+     * streams are not to keep others waiting.
      */
     void onUndelivered(final RunSlot slot, final int moreBytes) {
-        shares.add(slot, moreBytes / 2);
+        final int counted = Math.min(Math.abs(moreBytes), PayloadLimits.WHOLE) / 2;
+        shares.add(slot, moreBytes < 0 ? -counted : counted);
     }
 
     int poll(final long budget) {
