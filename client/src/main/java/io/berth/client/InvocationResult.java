@@ -32,7 +32,8 @@ import java.util.concurrent.TimeUnit;
  * @param limitCurrent with NOT_RUN for a limit: what was in use.
  * @param limitAllowed with NOT_RUN for a limit: the limit.
  * @param message all of this in one line, as people read it.
- * @param attributes of the result, if the call had attributes or was read as a stream.
+ * @param attributes of a function error; of a result if the call had attributes or was read as a
+ *     stream.
  * @param version the published version that was called; 0: $LATEST.
  */
 public record InvocationResult(

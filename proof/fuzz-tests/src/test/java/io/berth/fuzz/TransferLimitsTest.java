@@ -66,6 +66,21 @@ class TransferLimitsTest {
     }
 
     @Test
+    void shouldTellTheTypeOfAnErrorToACallWithoutAttributes() {
+        final Call tooLarge = call(false);
+        end(begun(), new byte[WHOLE + 1]);
+        assertEquals(ResultAttributes.TOO_LARGE, tooLarge.attributes.errorType());
+
+        final ResultAttributes said = new ResultAttributes("", "ValueError", new byte[0]);
+        final Call failed = call(false);
+        final Run run = begun();
+        rig.worker.onResultAttributes(run.sandboxId, 0, run.token, said);
+        rig.end(run, false, SMALL);
+        rig.settle();
+        assertEquals(said, failed.attributes);
+    }
+
+    @Test
     void shouldKeepAQuietStreamForAClientThatSeeksNoLostResult() {
         rig = new TransferRig(BUDGET, ClientSettings.defaults().with(s -> s.resultWaitNs = 0));
         final Call call = rig.call(SMALL, true, CallAttributes.NONE);
@@ -107,6 +122,7 @@ class TransferLimitsTest {
         assertEquals(
                 "result of 65537 bytes is above the limit of 65536",
                 new String(call.result, UTF_8));
+        assertSame(ResultAttributes.NONE, call.attributes, "it cannot read CloseRun");
     }
 
     @Test

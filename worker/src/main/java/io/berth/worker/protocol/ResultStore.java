@@ -74,7 +74,7 @@ final class ResultStore {
         result.durationNs = nowNs - slot.begunNs;
         result.end = end;
         result.body = body;
-        result.attributes = attributesOf(slot);
+        result.attributes = attributesOf(slot, end);
         result.transferLength = 0;
         registration.gate.onAnswered(
                 result.token, result.invocationId, result.durationNs, end, result.attributes, body);
@@ -87,9 +87,10 @@ final class ResultStore {
         reply(result);
     }
 
-    private static ResultAttributes attributesOf(final RunSlot slot) {
+    /** The type of an error goes to whoever can read it. */
+    private static ResultAttributes attributesOf(final RunSlot slot, final RunEnd end) {
         final ResultAttributes said = slot.output.attributes;
-        if (!slot.output.wantsAttributes) {
+        if (!(end == RunEnd.FAILED ? slot.output.readsAttributes : slot.output.wantsAttributes)) {
             return ResultAttributes.NONE;
         }
         return slot.cause == RunSlot.Cause.TOO_LARGE

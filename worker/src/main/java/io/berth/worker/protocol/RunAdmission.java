@@ -158,9 +158,8 @@ final class RunAdmission {
             send(replyTo, wanted(arrivals.open(nowNs, replyTo, slot, input.open, run)));
             return;
         }
-        final int limit = registration.settings.maxPayloadLength();
         final boolean takesChunks = input.open != null || registration.output.takesChunks(replyTo);
-        slot.output.begin(input, takesChunks ? limit : Math.min(limit, PayloadLimits.INLINE));
+        slot.output.begin(input, takesChunks, registration.settings.maxPayloadLength());
         supervisor.begin(nowNs, slot, replyTo, run, input);
         arrivals.end(slot);
     }

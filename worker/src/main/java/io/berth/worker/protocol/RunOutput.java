@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 
 /** What the caller of the run in a slot can take, and what the run has given so far. */
 final class RunOutput {
+    boolean readsAttributes;
     boolean wantsAttributes;
     boolean wantsStream;
     int limit;
@@ -19,9 +20,12 @@ final class RunOutput {
     int undelivered;
 
     /**
-     * @param wholeLimit most bytes of a result that comes whole.
+     * @param takesChunks whether the caller reads schema version 2.
+     * @param longest most bytes of a result that comes whole to such a caller.
      */
-    void begin(final RunInput input, final int wholeLimit) {
+    void begin(final RunInput input, final boolean takesChunks, final int longest) {
+        final int wholeLimit = takesChunks ? longest : Math.min(longest, PayloadLimits.INLINE);
+        readsAttributes = takesChunks;
         wantsAttributes = input.open != null;
         wantsStream = input.wantsStream();
         limit = wantsStream ? PayloadLimits.STREAMED : wholeLimit;
