@@ -109,10 +109,11 @@ public final class InvokeCommand extends ReportingCommand {
         final InvokeTool.Answer answer =
                 tool.invoke(function.tenant(), function.name(), bytes, deadline, !noWait, priority);
         if (stream) {
-            Checks.check(!out.checkError(), "cannot write the result to standard output");
+            checkWritten();
             output.tell(new String(answer.result(), StandardCharsets.UTF_8));
         } else if (answer.result().length > 0) {
             out.writeBytes(answer.result());
+            checkWritten(); // before the line end: a reader such as grep -q may leave without it
             out.println();
         }
         output.tell(answer.logTail());
@@ -135,6 +136,10 @@ public final class InvokeCommand extends ReportingCommand {
         if (!answer.returned()) {
             throw new CheckFailed("the function did not return: " + answer.message());
         }
+    }
+
+    private void checkWritten() {
+        Checks.check(!out.checkError(), "cannot write the result to standard output");
     }
 
     private byte[] payloadBytes() {

@@ -13,19 +13,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.client.BerthClient;
 import io.berth.client.InvocationFuture;
 import io.berth.client.InvocationResult;
+import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.client.PayloadSource;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
+import io.berth.ops.Await;
+import io.berth.ops.BerthCommand;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.InvokeTool;
 import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.ops.cluster.Signal;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.wire.CallAttributes;
 import io.berth.wire.ResultAttributes;
 import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
@@ -42,6 +45,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -92,13 +96,16 @@ class TransfersTest {
         client = fleet.client();
         final String code = FunctionJar.write(directory.resolve("writer.jar"), Writer.class);
         try (AdminSession operator = fleet.operator()) {
-            operator.createFunction(
-                    Harness.synthetic(Fleet.TENANT, "writer", LIMIT, 12, 100)
-                            .with(
-                                    s -> {
-                                        s.kind = SandboxKind.HANDLER;
-                                        s.code = code;
-                                    }));
+            for (final String name : List.of("writer", "booked")) {
+                operator.createFunction(
+                        Harness.synthetic(Fleet.TENANT, name, LIMIT, 12, 100)
+                                .with(
+                                        s -> {
+                                            s.kind = SandboxKind.HANDLER;
+                                            s.code = code;
+                                        }));
+            }
+            operator.setBookings(Fleet.TENANT, "booked", BookingMode.ON);
         }
     }
 
@@ -135,14 +142,59 @@ class TransfersTest {
     }
 
     @Test
+    void shouldCarrySixMegabytesBothWaysUnderABooking() {
+        final String function = Fleet.TENANT + "/booked";
+        final byte[] bytes = new byte[WHOLE];
+        new SplittableRandom(2).nextBytes(bytes);
+        try (BerthClient booking =
+                BerthClient.connect(
+                        new InvokeClientContext()
+                                .ingressEndpoints(fleet.cluster.ingress())
+                                .bookings(true))) {
+            final BooleanSupplier sharesItsBooking =
+                    () -> {
+                        booking.invoke(function, order(1, "end"), OPTIONS).join();
+                        final InvocationResult small =
+                                booking.invoke(function, order(1, "end"), OPTIONS).join();
+                        final InvocationResult large =
+                                booking.invoke(function, bytes, OPTIONS).join();
+                        assertArrayEquals(bytes, large.orThrow());
+                        return large.invocationId() == small.invocationId();
+                    };
+            assertTrue(Await.until(LIMIT, Duration.ofMillis(1), sharesItsBooking));
+        }
+    }
+
+    @Test
+    void shouldFailACommandWhoseResultCannotBeWritten() {
+        final PrintStream closed = new PrintStream(OutputStream.nullOutputStream());
+        closed.close();
+        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+
+        final int code =
+                BerthCommand.execute(
+                        closed,
+                        new PrintStream(said, true, UTF_8),
+                        "invoke",
+                        "writer",
+                        "100000 end",
+                        "--tenant",
+                        Fleet.TENANT,
+                        "--ingress",
+                        fleet.cluster.ingress());
+
+        assertEquals("berth: cannot write the result to standard output\n", said.toString(UTF_8));
+        assertEquals(2, code);
+    }
+
+    @Test
     void shouldNameTheLimitThatWasPassed() throws Exception {
         assertEquals(
                 "NOT_RUN(PAYLOAD_TOO_LARGE): at most 6291556 bytes",
                 client.invoke(FUNCTION, new byte[WHOLE + 1]).join().message());
-        final InvokeOptions traced = OPTIONS.withAttributes(CallAttributes.NONE.withTraceId("t"));
         assertEquals(
                 ResultAttributes.TOO_LARGE,
-                client.invoke(FUNCTION, order(WHOLE + 1, "end"), traced)
+                client.invoke(FUNCTION, order(WHOLE + 1, "end"), OPTIONS)
                         .join()
                         .attributes()
                         .errorType());
