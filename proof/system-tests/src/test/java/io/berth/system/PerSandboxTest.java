@@ -13,6 +13,8 @@ import io.berth.code.FunctionRuntime;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.proof.drill.WorkerDrills;
+import io.berth.proof.harness.DrillSettings;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.process.ProcessFunctions;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Calls that share a process of Python, on a real cell. */
+/** Calls that share a sandbox, on a real cell. */
 @Tag("long")
 @Timeout(300)
 class PerSandboxTest {
@@ -79,6 +81,15 @@ class PerSandboxTest {
             cell.await("the process to end", () -> cell.worker(cluster.worker(0)).sandboxes() == 1);
             assertEquals(0, operator.status().inFlight());
         }
+    }
+
+    @Test
+    void shouldPassTheDrillForALostWorkerWithSharedSandboxesAndTransfers() {
+        final int perSandbox = 4;
+        DrillAssert.assertPasses(
+                WorkerDrills.stallPastGrace(Duration.ofMillis(7_500)),
+                new DrillSettings("default", 60, 1, 3, 3, 0, null, false, perSandbox, true),
+                null);
     }
 
     private static InvocationFuture call(final BerthClient client, final String event) {
