@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  *     jitter.
  * @param bookings whether calls may run under bookings, without an entry of the log for each.
  * @param runsOutlive whether runs that have begun go on when this client has died, as others may
- *     come for their results. Streams do not.
+ *     come for their results. Streams do not, unless they run under a booking.
  */
 public record ClientSettings(
         int slotsWanted,
