@@ -127,10 +127,14 @@ class SimulationTest {
         shouldKeepEveryPromiseWhateverFails(seed);
     }
 
-    @Test
-    void shouldBeFollowedByTheTwinWhenASandboxRetiresForACallThatDoesNotWait() {
-        final SimulationSettings settings = SimulationSettings.withSeed(180_344);
-        assertTrue(new Simulation(settings).run().entries() >= settings.entries());
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "180344, a sandbox retires for a call that does not wait",
+        "180643, a request is answered amid the one entry that sweeps up a large worker"
+    })
+    void shouldBeFollowedByTheTwinWhereSandboxesAreShared(final long seed, final String what) {
+        final SimulationSettings settings = SimulationSettings.withSeed(seed);
+        assertTrue(new Simulation(settings).run().entries() >= settings.entries(), what);
     }
 
     /** Alone, with bookings, and with shared sandboxes as well. */

@@ -15,6 +15,12 @@ import java.util.List;
  * entry; the twin follows how far it has come.
  */
 abstract class NaiveSweeps extends NaiveFleet {
+    /** The real one may bury more sandboxes than this partly before a command, partly after it. */
+    private static final int FEW = 16;
+
+    /** Whether that may be so in this entry. */
+    boolean hasBuriedMany;
+
     /** Before the command of an entry and after it. */
     void sweep() {
         for (final Worker worker : List.copyOf(workers.values())) {
@@ -24,6 +30,7 @@ abstract class NaiveSweeps extends NaiveFleet {
 
     private void sweep(final Worker worker, final Sweep what) {
         worker.sweeps.remove(what);
+        hasBuriedMany |= what == Sweep.DEATH && worker.boxes.size() > FEW;
         for (final Box box : List.copyOf(worker.boxes.values())) {
             if (after.isAtRest() || isVisited(box, what)) {
                 visit(box, what);

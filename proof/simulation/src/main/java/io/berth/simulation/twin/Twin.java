@@ -46,12 +46,13 @@ public final class Twin {
         try {
             cell.after = after;
             cell.said = said;
+            cell.hasBuriedMany = false;
             reconciler.begin();
             admission.begin(before, after);
             reader.read(entry, said);
             reconciler.reconcile(said, after, admission.isRoomWanted());
         } catch (final CheckFailure e) {
-            if (before.isAtRest() && after.isAtRest()) {
+            if (before.isAtRest() && after.isAtRest() && !cell.hasBuriedMany) {
                 throw e;
             }
             // What of a sweep was done before the command and what after it can't be seen.
