@@ -1,6 +1,5 @@
 package io.berth.ops.command;
 
-import io.berth.client.protocol.ClientEnd;
 import io.berth.ops.cell.InvokeTool;
 import io.berth.wire.ResultAttributes;
 
@@ -12,14 +11,6 @@ final class CallAdvice {
     static String after(final InvokeTool.Answer answer, final String tenant, final String name) {
         return switch (answer.reason()) {
             case START_FAILED -> "what it printed: berth logs " + tenant + "/" + name;
-            // A start that hangs is tried again and again, and the answer does not tell of it.
-            case DEADLINE ->
-                    answer.end() == ClientEnd.NOT_RUN
-                            ? "if it does not start, 'startProblem' says why: berth functions describe "
-                                    + name
-                                    + " --tenant "
-                                    + tenant
-                            : "";
             case TIMED_OUT -> "the function's time limit is its setting --timeout";
             case PAYLOAD_TOO_LARGE ->
                     "the cell's limit: berth policy show, berth policy set --max-payload";
