@@ -7,7 +7,19 @@ package io.berth.client;
 public final class AdminException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final boolean isNotAllowed;
+
     public AdminException(final String message) {
+        this(message, false);
+    }
+
+    AdminException(final String message, final boolean isNotAllowed) {
         super(message);
+        this.isNotAllowed = isNotAllowed;
+    }
+
+    /** Whether role or tenants of the key forbid the command. */
+    public boolean isNotAllowed() {
+        return isNotAllowed;
     }
 }

@@ -135,7 +135,8 @@ final class AdminLink implements AutoCloseable {
         if (answer instanceof AdminReply reply && reply.reason() == RejectReason.NOT_ALLOWED) {
             throw new AdminException(
                     "role or tenants of this key do not allow it: name another with --key or BERTH_KEY,"
-                            + " or have an operator change them with 'berth keys add'");
+                            + " or have an operator change them with 'berth keys add'",
+                    true);
         }
         return answer;
     }

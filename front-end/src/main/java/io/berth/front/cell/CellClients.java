@@ -23,9 +23,6 @@ public final class CellClients implements AutoCloseable {
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(4);
     private static final int MOST_WORKERS = 1_024;
 
-    /** The client tells a refusal of its key from a time-out by these words alone. */
-    private static final String NOT_ALLOWED = "this key do not allow it";
-
     private final String ingress;
     private final BerthClient calls;
     private final ReentrantLock asking = new ReentrantLock(true);
@@ -84,7 +81,7 @@ public final class CellClients implements AutoCloseable {
             }
             return question.apply(admin);
         } catch (final AdminException ex) {
-            if (ex.getMessage().contains(NOT_ALLOWED)) {
+            if (ex.isNotAllowed()) {
                 throw LambdaError.denied(
                         "The cell does not know this front end as an owner of the tenant: an operator changes that with 'berth keys add'.");
             }
