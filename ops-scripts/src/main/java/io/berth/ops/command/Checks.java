@@ -3,6 +3,7 @@ package io.berth.ops.command;
 import io.berth.ops.UserError;
 import io.berth.ops.cluster.Signal;
 import io.berth.wire.Drafts;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -24,6 +25,11 @@ public final class Checks {
         if (!holds) {
             throw new UserError(message);
         }
+    }
+
+    /** A print stream keeps quiet about a full disk. */
+    static void resultWritten(final PrintStream out) {
+        check(!out.checkError(), "cannot write the result to standard output");
     }
 
     /** What is made of options; where they do not do, the reason is the line. */

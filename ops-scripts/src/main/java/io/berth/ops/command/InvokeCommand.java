@@ -109,11 +109,12 @@ public final class InvokeCommand extends ReportingCommand {
         final InvokeTool.Answer answer =
                 tool.invoke(function.tenant(), function.name(), bytes, deadline, !noWait, priority);
         if (stream) {
-            checkWritten();
+            Checks.resultWritten(out);
             output.tell(new String(answer.result(), StandardCharsets.UTF_8));
         } else if (answer.result().length > 0) {
             out.writeBytes(answer.result());
-            checkWritten(); // before the line end: a reader such as grep -q may leave without it
+            Checks.resultWritten(
+                    out); // before the line end: a reader such as grep -q may leave without it
             out.println();
         }
         output.tell(answer.logTail());
@@ -136,10 +137,6 @@ public final class InvokeCommand extends ReportingCommand {
         if (!answer.returned()) {
             throw new CheckFailed("the function did not return: " + answer.message());
         }
-    }
-
-    private void checkWritten() {
-        Checks.check(!out.checkError(), "cannot write the result to standard output");
     }
 
     private byte[] payloadBytes() {

@@ -197,6 +197,7 @@ public final class RunCommand extends ReportingCommand {
         output.tell(answer.logTail());
         if (answer.result().length > 0) {
             out.writeBytes(answer.result());
+            Checks.resultWritten(out);
             out.println();
         }
         if (answer.end() == ClientEnd.RAN) {
