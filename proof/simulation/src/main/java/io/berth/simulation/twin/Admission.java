@@ -116,7 +116,7 @@ final class Admission {
                 answer);
         checkThat(function.queued() < function.settings.maxQueued(), "queue is over-full", answer);
         checkThat(
-                mayWait || cell.isBelowLimits(function) || isAnyBooked(),
+                mayWait || function.queued() < cell.grantable(function) || isAnyBooked(),
                 "waits over a limit without mayWait",
                 answer);
     }

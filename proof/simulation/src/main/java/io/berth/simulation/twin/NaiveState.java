@@ -272,10 +272,10 @@ abstract class NaiveState {
                 function.backoffNs > 0
                         && function.boxes.stream()
                                 .filter(Box::isOfUse)
+                                .filter(box -> !box.is(SandboxState.STARTING))
                                 .allMatch(
                                         box ->
-                                                (isStoppedByChoice(box)
-                                                                || box.is(SandboxState.STARTING))
+                                                isStoppedByChoice(box)
                                                         && isRejected(invocation, "START_FAILED"));
         if (invocation.client != null && !isFailing) {
             late.put(invocation.client.id + " " + invocation.slot, late(function));
