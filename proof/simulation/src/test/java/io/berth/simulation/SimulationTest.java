@@ -130,7 +130,8 @@ class SimulationTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "180344, a sandbox retires for a call that does not wait",
-        "180643, a request is answered amid the one entry that sweeps up a large worker"
+        "180643, a request is answered amid the one entry that sweeps up a large worker",
+        "200231, a late call comes back from the last sandbox of a function whose starts fail"
     })
     void shouldBeFollowedByTheTwinWhereSandboxesAreShared(final long seed, final String what) {
         final SimulationSettings settings = SimulationSettings.withSeed(seed);

@@ -474,8 +474,15 @@ final class NaiveCell extends NaiveSweeps {
                 }
             }
             case REFUSED, REVOKED -> {
-                returnHolder(slot);
-                afterRun(box, unknownSandbox);
+                noteRecalled(slot);
+                free(slot);
+                if (unknownSandbox) {
+                    retire(box); // first: a late holder is told what is left of its function
+                    giveBack(holder);
+                } else {
+                    giveBack(holder);
+                    afterRun(box, false);
+                }
             }
             case RETIRING -> {
                 if (box.slots > 1) {
@@ -534,6 +541,10 @@ final class NaiveCell extends NaiveSweeps {
         noteRecalled(slot);
         final Invocation holder = slot.holder;
         free(slot);
+        giveBack(holder);
+    }
+
+    private void giveBack(final Invocation holder) {
         if (holder == null) {
             return;
         }
