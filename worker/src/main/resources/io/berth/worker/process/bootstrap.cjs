@@ -10,7 +10,7 @@ const { Writable } = require("node:stream");
 const { pathToFileURL } = require("node:url");
 const util = require("node:util");
 
-/** @typedef {{head: string, body: Buffer}} Answer */
+/** @typedef {{head: string, body: string}} Answer */
 /** @typedef {(error?: Error | null) => void} Done */
 
 const env = process.env;
@@ -19,6 +19,8 @@ const CALLS_AT_ONCE = Number(env.AWS_LAMBDA_MAX_CONCURRENCY ?? 1);
 /** Characters of a result that the worker takes whole, however slow its caller is. */
 const SHORT = 20_000;
 const LONGEST_BATCH_MS = 1;
+/** All connections read into it, which is faster than their streams. */
+const INPUT = Buffer.allocUnsafeSlow(65_536);
 const STREAMS = Symbol.for("aws.lambda.runtime.handler.streaming");
 
 /** @type {AsyncLocalStorage<string>} The request id, where several calls run at once. */
@@ -35,11 +37,14 @@ class Connection {
     this.batch = "";
     this.batchSince = 0;
     const [host, port] = String(env.AWS_LAMBDA_RUNTIME_API).split(":");
-    this.socket = net.connect({ host, port: Number(port), noDelay: true });
+    const onread = {
+      buffer: INPUT,
+      callback: (/** @type {number} */ length) => (this.receive(INPUT.subarray(0, length)), true),
+    };
+    this.socket = net.connect({ host, port: Number(port), noDelay: true, onread });
     /** @type {Buffer[]} */
     this.unread = [];
     this.missing = 0;
-    this.socket.on("data", (data) => this.receive(data));
     this.socket.on("error", () => process.exit(1));
     this.socket.on("end", () => process.exit(0));
   }
@@ -62,22 +67,21 @@ class Connection {
     this.batch = "";
   }
 
-  /** @param {Buffer} data */
+  /** @param {Buffer} data valid until this returns. */
   receive(data) {
-    this.unread.push(data);
     this.missing -= data.length;
-    if (this.missing > 0) return;
-    let rest = this.unread.length === 1 ? data : Buffer.concat(this.unread);
+    if (this.missing > 0) return void this.unread.push(Buffer.from(data));
+    let rest = this.unread.length === 0 ? data : Buffer.concat([...this.unread, data]);
     for (let at; (at = rest.indexOf("\r\n\r\n")) >= 0;) {
       const head = rest.toString("utf8", 0, at + 2);
       const end = at + 4 + Number(header(head, "Content-Length"));
       this.missing = end - rest.length;
       if (this.missing > 0) break;
       if (!head.startsWith("HTTP/1.1 200")) this.onAccepted();
-      else this.onEvent?.({ head, body: rest.subarray(at + 4, end) });
+      else this.onEvent?.({ head, body: rest.toString("utf8", at + 4, end) });
       rest = rest.subarray(end);
     }
-    this.unread = rest.length > 0 ? [rest] : [];
+    this.unread = rest.length > 0 ? [Buffer.from(rest)] : [];
   }
 }
 
@@ -198,7 +202,7 @@ class Call {
 
   event() {
     try {
-      return JSON.parse(this.next.body.toString().trimStart());
+      return JSON.parse(this.next.body.trimStart());
     } catch (problem) {
       throw fault("Runtime.UnmarshalError", `Unable to unmarshal input: ${problem}`);
     }
