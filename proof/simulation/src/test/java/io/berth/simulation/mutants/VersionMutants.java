@@ -40,8 +40,8 @@ final class VersionMutants {
                         "versions: a free slot wakes no other version",
                         "38",
                         "ConcurrencyLimits",
-                        "|| functions.sharesLimit(function) || left",
-                        "|| left",
+                        "|| functions.sharesLimit(function) || ofTenant",
+                        "|| ofTenant",
                         "waits though",
                         random(145, 2_000)),
                 ofHeart(
