@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
-<!-- Payload stream between client and worker. Ids are never reused; a released message never changes: what is new stands in one of its own with sinceVersion. -->
+<!-- Payload stream between client and worker. Ids are never reused; a released message only grows, by fields that are appended with sinceVersion. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.berth.schemas.payload" id="7302" version="2" semanticVersion="1.0.0"
+                   package="io.berth.schemas.payload" id="7302" version="3" semanticVersion="1.0.0"
                    description="Payload and result, direct between client and worker" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="Template id and length of the root block">
@@ -92,6 +92,9 @@
     <field name="checksum" id="5" type="uint32" description="CRC-32C of the payload"/>
     <field name="requestSlot" id="6" type="uint16" description="request slot of the client, from 0"/>
     <field name="end" id="7" type="RunEnd" description="how it ended"/>
+    <field name="cpuShare" id="9" type="uint16" sinceVersion="3" description="millicores that one call of the function needs"/>
+    <field name="availableCpu" id="10" type="uint32" sinceVersion="3" description="millicores that other programs leave on the worker; 0: not measured"/>
+    <field name="cpuDemand" id="11" type="uint32" sinceVersion="3" description="millicores that the calls and starts on the worker need"/>
     <data name="body" id="8" type="varData" description="at most 65,536 bytes here"/>
   </sbe:message>
   <sbe:message name="RunRefused" id="4" description="The worker refused the payload for good">

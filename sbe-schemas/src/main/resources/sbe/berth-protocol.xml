@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
-<!-- Client, worker and admin protocol. Ids are never reused; a released message never changes: what is new stands in one of its own with sinceVersion; see docs/protocol/. -->
+<!-- Client, worker and admin protocol. Ids are never reused; a released message only grows, by fields and groups that are appended with sinceVersion; see docs/protocol/. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.berth.schemas.protocol" id="7301" version="2" semanticVersion="1.0.0"
+                   package="io.berth.schemas.protocol" id="7301" version="3" semanticVersion="1.0.0"
                    description="Messages between clients, workers, operators and the balancer" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="Template id and length of the root block">
@@ -41,6 +41,7 @@
       <choice name="previousEnded" description="the request before in this slot has ended for the caller">2</choice>
       <choice name="mayBook" description="the placement may last: a booking; from feature level 2 on">3</choice>
       <choice name="outlivesClient" description="a run that has begun goes on when the grace of its client ends; from feature level 2 on">4</choice>
+      <choice name="holdsCalls" description="the client keeps no more requests open than it has had calls waiting; from feature level 3 on">5</choice>
     </set>
     <enum name="RejectReason" encodingType="uint8" description="Why the balancer said no; part of the contract">
       <validValue name="NONE" description="no rejection">0</validValue>
@@ -90,6 +91,8 @@
       <validValue name="CELL_HELD" description="restored from a backup or its epoch just raised: nothing is issued yet">44</validValue>
       <validValue name="CELL_EPOCH_REFUSED" description="not above every cell epoch that was used or shown, or above 127">45</validValue>
       <validValue name="DISK_LOW" description="the leader has little space left on its disk">46</validValue>
+      <validValue name="NO_CPU" sinceVersion="3" description="as a cause: the CPUs of all eligible workers are saturated">47</validValue>
+      <validValue name="NO_START_SLOT" sinceVersion="3" description="as a cause: the workers that have memory for it are busy with other starts">48</validValue>
     </enum>
     <enum name="PlacementKind" encodingType="uint8" description="How an invocation came to its sandbox">
       <validValue name="NONE" description="not placed">0</validValue>
@@ -150,6 +153,7 @@
       <validValue name="DEMAND" description="a call waited">1</validValue>
       <validValue name="PROVISIONED" description="its function keeps so many">2</validValue>
       <validValue name="EXPECTED" description="the keep-alive policy expected a call">3</validValue>
+      <validValue name="REBALANCE" sinceVersion="3" description="its function ran on an overloaded or slow worker">4</validValue>
     </enum>
     <enum name="StopCause" encodingType="uint8" sinceVersion="2" description="Why a sandbox went">
       <validValue name="NONE" description="not known">0</validValue>
@@ -322,6 +326,10 @@
     <field name="requestSlot" id="17" type="uint16" description="request slot of the client, from 0"/>
     <field name="sandboxSlot" id="18" type="uint16" description="slot inside the sandbox, from 0"/>
     <field name="kind" id="19" type="PlacementKind" description="how it was placed"/>
+    <field name="featureLevel" id="21" type="uint16" sinceVersion="3" description="feature level in force"/>
+    <field name="cpuShare" id="22" type="uint16" sinceVersion="3" description="millicores that one call of the function needs"/>
+    <field name="availableCpu" id="23" type="uint32" sinceVersion="3" description="millicores that other programs leave on the worker; 0: the worker reports no load"/>
+    <field name="cpuDemand" id="24" type="uint32" sinceVersion="3" description="millicores that other calls and starts need on the worker"/>
     <data name="endpoint" id="20" type="varString" description="IP literal and port of the payload stream of the worker"/>
   </sbe:message>
   <sbe:message name="Waiting" id="24" description="The invocation is queued">
@@ -440,6 +448,19 @@
     <field name="lastCommandApplied" id="3" type="uint64" description="number of the last command that this worker applied; 0: none"/>
     <field name="lastEventSent" id="4" type="uint64" description="number of the last event that this worker sent; 0: none"/>
     <field name="pulseNumber" id="5" type="uint64" description="number of this worker message, echoed by its acknowledgement; renews the lease from its send time"/>
+    <field name="cores" id="6" type="uint32" sinceVersion="3" description="millicores that the worker may use; 0: this pulse reports no load"/>
+    <field name="availableCpu" id="7" type="uint32" sinceVersion="3" description="millicores of these that other programs leave"/>
+    <field name="idleCpu" id="8" type="uint32" sinceVersion="3" description="millicores of these that nothing uses"/>
+    <field name="bookedDemand" id="9" type="uint32" sinceVersion="3" description="millicores that runs under bookings need"/>
+    <field name="startDemand" id="10" type="uint32" sinceVersion="3" description="millicores that starting sandboxes need"/>
+    <field name="speed" id="11" type="uint16" sinceVersion="3" description="speed of one core, on a linear scale; 0: not known"/>
+    <field name="faulty" id="12" type="BooleanType" sinceVersion="3" description="TRUE: a fault of the host would fail any start"/>
+    <group name="functions" id="13" dimensionType="groupOfAtMost24" sinceVersion="3" description="new measurements of functions">
+      <field name="functionId" id="14" type="uint64" description="function id"/>
+      <field name="cpuNs" id="15" type="int64" description="CPU time of a call"/>
+      <field name="runNs" id="16" type="int64" description="duration of a call that never waits for a CPU"/>
+      <field name="functionVersion" id="17" type="uint32" description="version that was measured"/>
+    </group>
   </sbe:message>
   <sbe:message name="WorkerEvents" id="43" description="The word of the worker, in number order">
     <field name="workerId" id="1" type="uint64" description="worker id issued by the log"/>
@@ -539,6 +560,7 @@
     <field name="registrationEpoch" id="4" type="uint64" description="assigned by the balancer at Hello, only grows"/>
     <field name="lastEventApplied" id="5" type="uint64" description="events up to this one are applied"/>
     <field name="pulseNumber" id="6" type="uint64" description="number of this worker message, echoed by its acknowledgement; renews the lease from its send time"/>
+    <field name="featureLevel" id="7" type="uint16" sinceVersion="3" description="feature level in force"/>
   </sbe:message>
   <sbe:message name="StartSandbox" id="63" description="Command: start a sandbox">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
@@ -1008,6 +1030,12 @@
       <field name="startFailures" id="20" type="uint32" description="failed starts in a row"/>
       <field name="suspect" id="21" type="BooleanType" description="TRUE: avoided, as starts failed there"/>
       <field name="drained" id="22" type="BooleanType" description="TRUE: by an operator, by name or by zone"/>
+      <field name="cores" id="24" type="uint32" sinceVersion="3" description="millicores that it may use; 0: it reports no load"/>
+      <field name="availableCpu" id="25" type="uint32" sinceVersion="3" description="millicores of these that other programs leave"/>
+      <field name="idleCpu" id="26" type="uint32" sinceVersion="3" description="millicores of these that nothing uses"/>
+      <field name="cpuDemand" id="27" type="uint32" sinceVersion="3" description="millicores that its calls and starts need"/>
+      <field name="speed" id="28" type="uint16" sinceVersion="3" description="speed of one core; 0: not known"/>
+      <field name="faulty" id="29" type="BooleanType" sinceVersion="3" description="TRUE: it reports a fault of its host"/>
       <data name="name" id="16" type="varString" description="name"/>
       <data name="endpoint" id="17" type="varString" description="payload endpoint"/>
       <data name="labels" id="23" type="varString" description="labels that it carries"/>
@@ -1042,6 +1070,7 @@
     <field name="repairs" id="26" type="uint64" description="differences repaired so far"/>
     <field name="ignored" id="27" type="uint64" description="messages ignored so far"/>
     <field name="initialised" id="28" type="BooleanType" description="TRUE: the cell has settings"/>
+    <field name="featureLevel" id="29" type="uint16" sinceVersion="3" description="feature level in force"/>
   </sbe:message>
   <sbe:message name="DigestMark" id="105" description="Answers MarkDigest">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!-- Snapshot of the placement state machine. Sections in the order of their template ids; a SnapshotEnd closes it. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.berth.schemas.snapshot" id="7303" version="2" semanticVersion="1.0.0"
+                   package="io.berth.schemas.snapshot" id="7303" version="3" semanticVersion="1.0.0"
                    description="Snapshot records" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="Template id and length of the root block">
@@ -513,6 +513,36 @@
       <field name="token" id="3" type="int64" description="fencing token"/>
       <field name="invocation" id="4" type="int32" description="holder; -1: told LOST"/>
       <field name="reportedLoss" id="5" type="uint8" description="1: the last report says that its run is known and not under way"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="FunctionLoads" id="50" sinceVersion="3" description="CPU columns of the functions that have any">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the function"/>
+      <field name="cpuShare" id="3" type="int32" description="millicores that a call needs"/>
+      <field name="heldForCpu" id="4" type="int32" description="1: its queue waits for CPU"/>
+      <field name="soloRunNs" id="5" type="int64" description="duration of a call that never waits for a CPU; 0: not measured"/>
+      <field name="cpuWaitSinceNs" id="6" type="int64" description="when its queue first waited for CPU; 0: it has not"/>
+      <field name="progressNs" id="7" type="int64" description="when a run or start last ended since then"/>
+      <field name="moveAtNs" id="8" type="int64" description="it is not moved before this cluster time"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="WorkerLoads" id="51" sinceVersion="3" description="CPU columns of the workers that have any">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the worker"/>
+      <field name="cores" id="3" type="int32" description="millicores that it may use; 0: it has reported no load"/>
+      <field name="availableCpu" id="4" type="int32" description="millicores that other programs leave"/>
+      <field name="idleCpu" id="5" type="int32" description="millicores that nothing uses"/>
+      <field name="speed" id="6" type="int32" description="speed of one core; 0: not known"/>
+      <field name="faulty" id="7" type="int32" description="1: it reports a fault of its host"/>
+      <field name="startDemand" id="8" type="int64" description="millicores that its starts need"/>
+      <field name="bookedDemand" id="9" type="int64" description="millicores that its bookings need"/>
+      <field name="chargedDemand" id="10" type="int64" description="sum of the charges of the invocations placed there"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="InvocationLoads" id="52" sinceVersion="3" description="CPU columns of the invocations that have any">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the invocation"/>
+      <field name="cpuCharge" id="3" type="int32" description="millicores that it adds to the demand on its worker"/>
     </group>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">

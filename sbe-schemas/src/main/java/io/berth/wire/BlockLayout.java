@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /**
  * Layout of a message or of one entry of a group: a block of fixed length, then groups, then
@@ -15,8 +16,8 @@ public final class BlockLayout {
 
     private final int blockLength;
     private final Map<String, Field> fields;
-    private final Group[] groups;
-    private final VarData[] varData;
+    final Group[] groups;
+    final VarData[] varData;
 
     BlockLayout(
             final int blockLength,
@@ -74,6 +75,19 @@ public final class BlockLayout {
         return position;
     }
 
+    /** Whether nothing was appended between an older layout of the same block and this one. */
+    boolean isSameAs(final BlockLayout older) {
+        boolean isSame =
+                older != null
+                        && older.blockLength == blockLength
+                        && older.groups.length == groups.length
+                        && older.varData.length == varData.length;
+        for (int i = 0; isSame && i < groups.length; i++) {
+            isSame = groups[i].entry.isSameAs(older.groups[i].entry);
+        }
+        return isSame;
+    }
+
     /** A fixed field: bytes from the start of its block, and its length in bytes. */
     public record Field(int offset, int length) {}
 
@@ -86,6 +100,12 @@ public final class BlockLayout {
                 case 2 -> buffer.getShort(index, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
                 default -> buffer.getInt(index, ByteOrder.LITTLE_ENDIAN) & MAX_UINT32;
             };
+        }
+
+        void write(final MutableDirectBuffer buffer, final int position, final int value) {
+            for (int i = 0; i < size; i++) {
+                buffer.putByte(position + offset + i, (byte) (value >>> i * Byte.SIZE));
+            }
         }
     }
 

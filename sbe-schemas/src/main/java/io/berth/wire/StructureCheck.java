@@ -135,7 +135,12 @@ public final class StructureCheck {
 
     /** How a message looks in the newest version of the schema. */
     public BlockLayout layout(final int templateId) {
-        return schema.layoutByTemplate(newestVersion).get(templateId);
+        return layout(templateId, newestVersion);
+    }
+
+    /** How a message looks in one version of the schema; null if that version does not have it. */
+    public BlockLayout layout(final int templateId, final int version) {
+        return schema.layoutByTemplate(version).get(templateId);
     }
 
     /** A code in words. */
