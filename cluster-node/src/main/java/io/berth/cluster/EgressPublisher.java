@@ -5,6 +5,7 @@ import io.berth.placement.ClientMessages.Rejected;
 import io.berth.placement.EgressMessage;
 import io.berth.placement.OperatorMessages.OperatorMessage;
 import io.berth.placement.OperatorPages.FunctionPage;
+import io.berth.placement.OperatorPages.InvocationPage;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.Preface;
 import io.berth.placement.VersionMessages.FunctionRoute;
@@ -16,6 +17,8 @@ import io.berth.schemas.protocol.RoutesChangedEncoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StoragePolicyReplyEncoder;
 import io.berth.wire.CodeContent;
+import io.berth.wire.Downgrade;
+import io.berth.wire.StructureCheck;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.agrona.ExpandableArrayBuffer;
@@ -45,6 +48,7 @@ public final class EgressPublisher implements PlacementOutput {
     private final Long2LongHashMap egressNumbers = new Long2LongHashMap(0);
     private final Long2LongHashMap peerVersions = new Long2LongHashMap(1);
     private final PlacedEncoder certificate = new PlacedEncoder();
+    private final Downgrade downgrade = new Downgrade(StructureCheck.protocol());
 
     /** By session, the functions whose aliases it has resolved in this term. */
     private final Long2ObjectHashMap<LongHashSet> aliasUsers = new Long2ObjectHashMap<>();
@@ -129,7 +133,7 @@ public final class EgressPublisher implements PlacementOutput {
         }
     }
 
-    private boolean reads(final long sessionId, final int version) {
+    boolean reads(final long sessionId, final int version) {
         return peerVersions.get(sessionId) >= version;
     }
 
@@ -203,7 +207,7 @@ public final class EgressPublisher implements PlacementOutput {
             if (message instanceof Placed placed) {
                 certify(placed);
             }
-            send(message.sessionId, length);
+            send(message.sessionId, length, message.newestVersion());
         }
     }
 
@@ -211,6 +215,13 @@ public final class EgressPublisher implements PlacementOutput {
     private void keepReadable(final EgressMessage message) {
         if (message instanceof FunctionPage page && !reads(page.sessionId, 2)) {
             page.forReleasedPeer();
+        } else if (message instanceof Rejected rejected && !reads(rejected.sessionId, 3)) {
+            rejected.cause = OlderValues.cause(rejected.cause);
+        } else if (message instanceof InvocationPage page && !reads(page.sessionId, 3)) {
+            page.items =
+                    page.items.stream()
+                            .map(one -> one.withCause(OlderValues.cause(one.cause())))
+                            .toList();
         } else if (message instanceof StartSandbox start && !reads(start.sessionId, 2)) {
             if (start.kind == SandboxKind.HANDLER) {
                 start.code = CodeContent.without(start.code);
@@ -299,13 +310,21 @@ public final class EgressPublisher implements PlacementOutput {
         return sessions.isLeader() && sessions.isOpen(sessionId);
     }
 
-    /** Numbers the message in the buffer and sends it. */
     private void send(final long sessionId, final int length) {
-        final int version =
-                buffer.getShort(
-                        MessageHeaderEncoder.versionEncodingOffset(),
-                        MessageHeaderEncoder.BYTE_ORDER);
-        if (length <= Outbox.MAX_MESSAGE_LENGTH && !reads(sessionId, version)) {
+        send(sessionId, length, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Numbers the message in the buffer and sends it, in the newest version that level and peer
+     * allow.
+     */
+    private void send(final long sessionId, final int encodedLength, final int newestVersion) {
+        final int length =
+                downgrade.to(
+                        (int) Math.min(newestVersion, peerVersions.get(sessionId)),
+                        buffer,
+                        encodedLength);
+        if (length == 0) {
             return; // the peer would drop it and miss its number
         }
         final long number = egressNumbers.get(sessionId) + 1;

@@ -4,6 +4,7 @@ import io.berth.placement.CallJournal;
 import io.berth.placement.CallNote;
 import io.berth.placement.OperatorMessages;
 import io.berth.schemas.protocol.ExplainDecoder;
+import io.berth.schemas.protocol.ExplainedCallDecoder;
 import io.berth.schemas.protocol.ExplainedCallEncoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
@@ -61,7 +62,7 @@ final class Explainer {
         int told = 0;
         for (final CallNote note : notes == null ? List.<CallNote>of() : notes) {
             if (sight.sees(sessionId, note.tenant())) {
-                publisher.answer(sessionId, answer -> write(note, answer));
+                publisher.answer(sessionId, answer -> write(sessionId, note, answer));
                 told++;
             }
         }
@@ -89,11 +90,17 @@ final class Explainer {
         return sight.sees(sessionId, tenant) ? journal.ofFunction(tenant, question.name()) : null;
     }
 
-    private int write(final CallNote note, final MutableDirectBuffer buffer) {
+    private int write(final long sessionId, final CallNote note, final MutableDirectBuffer buffer) {
         final ExplainedCallEncoder message =
                 new ExplainedCallEncoder()
                         .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
         note.write(message.correlationId(question.correlationId()), journal.nowNs());
+        if (!publisher.reads(sessionId, 3)) {
+            final ExplainedCallDecoder written =
+                    new ExplainedCallDecoder().wrapAndApplyHeader(buffer, 0, header);
+            message.cause(OlderValues.cause(written.cause()))
+                    .startCause(OlderValues.cause(written.startCause()));
+        }
         return message.limit();
     }
 }

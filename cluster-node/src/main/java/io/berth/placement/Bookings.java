@@ -173,6 +173,9 @@ final class Bookings {
                     GreedyDual.more(sandboxes.get(sandbox, SandboxTable.USES), use.runs));
             // Runs that take less or more time change how soon a sandbox is expected free.
             core.scheduler.mark(function);
+            if (booking != NONE && isBooking(booking)) {
+                core.rebalancer.bookingRan(booking, worker);
+            }
         }
     }
 

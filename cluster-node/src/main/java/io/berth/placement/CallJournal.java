@@ -5,6 +5,7 @@ import static io.berth.placement.CallNote.NEVER;
 import io.berth.placement.FunctionTallies.Tally;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.IndexList;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
@@ -33,6 +34,9 @@ public final class CallJournal {
 
     /** Calls of a function that are told, beside its refusals. */
     private static final int LAST_CALLS = 8;
+
+    /** Waiting calls whose cause is corrected when their function begins to wait for CPU. */
+    private static final int MAX_NOTED_AGAIN = 64;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -339,6 +343,17 @@ public final class CallJournal {
             note.isBooking = false;
             note.worker = "";
             noteWait(note, invocation);
+        }
+
+        @Override
+        public void heldForCpu(final int function) {
+            for (final IndexList queue : state.queues) {
+                int waiting = queue.last(function);
+                for (int i = 0; i < MAX_NOTED_AGAIN && waiting != RecordTable.NONE; i++) {
+                    noteWait(noteOf(waiting), waiting);
+                    waiting = queue.previous(waiting);
+                }
+            }
         }
 
         @Override

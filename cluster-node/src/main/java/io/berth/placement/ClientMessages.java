@@ -124,6 +124,16 @@ public final class ClientMessages {
         public String workerName;
 
         public String workerEndpoint;
+
+        /** Millicores that one call of the function needs. */
+        public int cpuShare;
+
+        /** Millicores that other programs leave on the worker; 0 if it reports no load. */
+        public int availableCpu;
+
+        /** Millicores that the other calls and starts need there. */
+        public long cpuDemand;
+
         private final PlacedEncoder encoder = new PlacedEncoder();
 
         public Placed() {
@@ -137,6 +147,9 @@ public final class ClientMessages {
             digest.add(invocationId).add(token).add(sandboxId).add(sandboxSlot);
             digest.add(workerId).add(incarnation).add(functionId).add(functionVersion);
             digest.add(timeoutNs).add(payloadLength).add(cellEpoch).add(kind.value());
+            if (level >= 3) {
+                digest.add(cpuShare).add(availableCpu).add(cpuDemand);
+            }
         }
 
         @Override
@@ -157,6 +170,10 @@ public final class ClientMessages {
                     .requestSlot(requestSlot)
                     .sandboxSlot(sandboxSlot)
                     .kind(kind)
+                    .featureLevel(level)
+                    .cpuShare(cpuShare)
+                    .availableCpu(availableCpu)
+                    .cpuDemand(Math.min(cpuDemand, MAX_UINT32))
                     .endpoint(workerEndpoint)
                     .encodedLength();
         }

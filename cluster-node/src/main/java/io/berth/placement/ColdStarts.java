@@ -54,6 +54,11 @@ final class ColdStarts {
                 return;
             }
             final int worker = choice.choose(function, waitingZones.next(function));
+            if (waitsForCpu(function, worker)) {
+                core.cpuGate.hold(function);
+                core.scheduler.settle(function);
+                return;
+            }
             if (worker == NONE) {
                 waitForCapacity(function, wanted - started, isItsTurn);
                 return;
@@ -96,6 +101,15 @@ final class ColdStarts {
                         * functions.perSandbox(function),
                 core.scheduler.isStanding(function));
         return missing - expected;
+    }
+
+    /** Where no worker has room, nothing is evicted for a start that could not get CPU anyway. */
+    private boolean waitsForCpu(final int function, final int worker) {
+        if (core.loads.share(function) == 0) {
+            return false;
+        }
+        final int best = worker == NONE ? choice.leastLoadedWithoutRoom(function) : worker;
+        return best != NONE && core.cpuGate.holdsStart(function, best);
     }
 
     private boolean isOutOfTokens(final int function) {

@@ -57,16 +57,19 @@ final class ConcurrencyLimits {
     }
 
     /**
-     * Not for a function with bookings: they serve calls whose requests still wait here.
+     * Bookings serve calls whose requests still wait here, so with bookings the queue counts only
+     * against a client that reuses such requests for its later calls.
      *
      * @return the limit whose free slots are all wanted by calls that wait for the function, as in
      *     a burst while its sandboxes start; NONE where there is none.
      */
-    RejectReason spokenFor(final int function) {
+    RejectReason spokenFor(final int function, final boolean holdsCalls) {
         final long left = grantable(function);
+        // The calls of bookings that are ending are back in the queue, or about to be.
+        final long soon = holdsCalls ? left + ending(function) : left;
         if (!state.level.isAtLeast(2)
-                || functions.get(function, FunctionTable.QUEUED) < left
-                || functions.get(function, FunctionTable.BOOKED) > 0) {
+                || functions.get(function, FunctionTable.QUEUED) < soon
+                || functions.get(function, FunctionTable.BOOKED) > 0 && !holdsCalls) {
             return RejectReason.NONE;
         }
         if (ofTenant(function) == left) {
@@ -249,7 +252,11 @@ final class ConcurrencyLimits {
     /** A slot of the function was granted (1) or came free (-1). */
     void changeInFlight(final int function, final int by) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
-        functions.add(function, FunctionTable.IN_FLIGHT, by);
+        final int before = functions.get(function, FunctionTable.IN_FLIGHT);
+        functions.set(function, FunctionTable.IN_FLIGHT, before + by);
+        if (before == 0 || before + by == 0) {
+            state.cpu.functionActive(tenant, by);
+        }
         functions.addToBase(function, FunctionTable.VERSIONS_IN_FLIGHT, by);
         tenants.add(tenant, TenantTable.IN_FLIGHT, by);
         if (isReserved(function)) {

@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.StateDigest;
 
 /** Adds every output, its kind and its values, to the rolling digest (rule 37) and passes it on. */
@@ -8,8 +9,11 @@ final class DigestingOutput implements PlacementOutput {
 
     private final PlacementOutput output;
     private final StateDigest digest;
+    private final FeatureLevel level;
 
-    DigestingOutput(final PlacementOutput output, final StateDigest digest) {
+    DigestingOutput(
+            final PlacementOutput output, final StateDigest digest, final FeatureLevel level) {
+        this.level = level;
         this.output = output;
         this.digest = digest;
     }
@@ -35,6 +39,7 @@ final class DigestingOutput implements PlacementOutput {
 
     @Override
     public void send(final EgressMessage message) {
+        message.level = level.inForce();
         message.addTo(digest);
         output.send(message);
     }

@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
@@ -17,6 +18,9 @@ public abstract class EgressMessage {
     /** The cluster session that it is for. */
     public long sessionId;
 
+    /** The feature level in force. Fields of later levels are neither digested nor sent. */
+    int level = FeatureLevel.NEWEST;
+
     final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final int kind;
 
@@ -25,6 +29,12 @@ public abstract class EgressMessage {
      */
     EgressMessage(final int kind) {
         this.kind = kind;
+    }
+
+    /** The newest schema version in which the message may be sent at its feature level. */
+    public final int newestVersion() {
+        // Release 0.2 sends messages of version 2 at level 1, too.
+        return Math.max(2, level);
     }
 
     final void addTo(final StateDigest digest) {

@@ -25,6 +25,13 @@ final class Eviction {
     /** Idle sandboxes looked at on a worker, with those that must stay. */
     private static final int MAX_WALKED = 32;
 
+    /** The workers on which an eviction may take place. */
+    private enum Scope {
+        ALL,
+        HEALTHY,
+        FREE_CORE
+    }
+
     private final PlacementCore core;
     private final PlacementState state;
     private final WorkerTable workers;
@@ -92,6 +99,62 @@ final class Eviction {
      *     ever do; {@link #NOT_YET}: some worker will do when more is idle there.
      */
     int evictFor(final int function) {
+        final boolean avoidsSuspects =
+                core.startFailures.passes(function) == StartFailures.PASSES
+                        && core.starts.choice.awaitsHealthyWorker(function);
+        return evictFor(function, avoidsSuspects ? Scope.HEALTHY : Scope.ALL);
+    }
+
+    /** Makes room for the function on a healthy worker that has a free core, if there is one. */
+    void evictForFreeCore(final int function) {
+        evictFor(function, Scope.FREE_CORE);
+    }
+
+    /**
+     * Whether idle sandboxes of a healthy worker can make room for the function, or are doing so.
+     */
+    boolean canMakeRoomOnHealthy(final int function) {
+        if (!state.level.isAtLeast(3)) {
+            return false;
+        }
+        final int memoryMb = functions.get(function, FunctionTable.MEMORY_MB);
+        final int size = state.candidates.size();
+        boolean isFound = functions.get(function, FunctionTable.EVICTIONS) > 0;
+        for (int i = 0; i < size && i < MAX_LOOKED_AT && !isFound; i++) {
+            final int worker = state.candidates.get((function + i) % size);
+            isFound =
+                    mayServe(worker, function)
+                            && isIn(Scope.HEALTHY, worker)
+                            && canEvict(worker, memoryMb)
+                            && mayEvictEnough(worker, memoryMb);
+        }
+        return isFound;
+    }
+
+    /** Changes nothing, unlike {@link #weigh}. */
+    private boolean mayEvictEnough(final int worker, final int memoryMb) {
+        long evictableMb = 0;
+        int sandbox = state.workerSandboxes.first(worker);
+        for (int i = 0; i < MAX_WALKED && sandbox != NONE; i++) {
+            if (sandboxes.get(sandbox, SandboxTable.STATE) == SandboxTable.IDLE
+                    && sandboxes.get(sandbox, SandboxTable.POOLED) != SandboxTable.LEAVING
+                    && !core.provisioned.isHeld(sandbox)
+                    && !core.provisioned.mayBeHeld(sandbox)) {
+                evictableMb += sandboxes.get(sandbox, SandboxTable.MEMORY_MB);
+            }
+            sandbox = state.workerSandboxes.next(sandbox);
+        }
+        core.steps.takeNodes(MAX_WALKED);
+        return evictableMb > 0 && availableMb(worker) + evictableMb >= memoryMb;
+    }
+
+    private boolean isIn(final Scope scope, final int worker) {
+        return scope == Scope.ALL
+                || !core.startFailures.isSuspect(worker)
+                        && (scope == Scope.HEALTHY || core.starts.choice.hasFreeCore(worker));
+    }
+
+    private int evictFor(final int function, final Scope scope) {
         final int size = state.candidates.size();
         if (size == 0) {
             return 0;
@@ -107,7 +170,7 @@ final class Eviction {
         int looked = 0;
         for (int i = 0; i < size && looked < MAX_LOOKED_AT; i++) {
             final int worker = state.candidates.get(candidate);
-            if (!mayServe(worker, function)) {
+            if (!mayServe(worker, function) || !isIn(scope, worker)) {
                 passedOver++;
             } else {
                 looked++;
@@ -117,7 +180,7 @@ final class Eviction {
                 mayDo |= workers.get(worker, WorkerTable.MEMORY_MB) >= memoryMb;
                 if (canEvict(worker, memoryMb) && weigh(worker, memoryMb)) {
                     final boolean isBetter =
-                            best == NONE || isBetter(bestLoss, bestMb, weighedLoss, weighedMb);
+                            best == NONE || isBetter(worker, best, bestLoss, bestMb);
                     best = isBetter ? worker : best;
                     bestLoss = isBetter ? weighedLoss : bestLoss;
                     bestMb = isBetter ? weighedMb : bestMb;
@@ -132,9 +195,14 @@ final class Eviction {
         return evict(best, function);
     }
 
-    private static boolean isBetter(
-            final long bestLoss, final long bestMb, final long loss, final long freeMb) {
-        return loss < bestLoss || (loss == bestLoss && freeMb > bestMb);
+    /** Compares the worker that was weighed last with the best so far. A free core counts first. */
+    private boolean isBetter(
+            final int worker, final int best, final long bestLoss, final long bestMb) {
+        final boolean hasFreeCore = core.starts.choice.hasFreeCore(worker);
+        if (hasFreeCore != core.starts.choice.hasFreeCore(best)) {
+            return hasFreeCore;
+        }
+        return weighedLoss < bestLoss || (weighedLoss == bestLoss && weighedMb > bestMb);
     }
 
     boolean mayServe(final int worker, final int function) {

@@ -288,6 +288,7 @@ final class FunctionService {
         functions.set(function, FunctionTable.LABELS, state.labels.bits(settings.labels()));
         functions.set(function, FunctionTable.AVERAGE_RUN_NS, -1);
         functions.set(function, FunctionTable.AVERAGE_START_NS, settings.expectedStartUpNs());
+        core.loads.forget(function);
         core.startFailures.forgive(function);
         writeLimits(function, settings);
     }
@@ -373,6 +374,7 @@ final class FunctionService {
     // ---- what was seen
 
     void runTook(final int function, final long durationNs) {
+        core.cpuGate.progressed(function);
         final long taken = bounded(durationNs);
         final long average = functions.get(function, FunctionTable.AVERAGE_RUN_NS);
         functions.set(
@@ -390,6 +392,7 @@ final class FunctionService {
     }
 
     void startTook(final int function, final long durationNs) {
+        core.cpuGate.progressed(function);
         final long average = functions.get(function, FunctionTable.AVERAGE_START_NS);
         functions.set(
                 function,

@@ -109,6 +109,9 @@ final class Invocations {
                 function,
                 FunctionTable.STANDING,
                 isStanding && functions.get(function, FunctionTable.QUEUED) > 0 ? 1 : 0);
+        if (functions.get(function, FunctionTable.QUEUED) == 0) {
+            core.cpuGate.waitEnded(function);
+        }
         if (isOldest) {
             core.scheduler.queueChanged(function);
         }
@@ -140,6 +143,10 @@ final class Invocations {
         final long counter = cell.get(CellTable.TOKEN_COUNTER) + 1;
         cell.set(CellTable.TOKEN_COUNTER, counter);
         final long token = CellIds.token(state.cellEpoch(), counter);
+        final boolean isHot =
+                kind != PlacementKind.COLD
+                        && state.nowNs() - state.sandboxes.get(sandbox, SandboxTable.SINCE_NS)
+                                < Rebalancer.HOT_NS;
         final int slot = core.sandboxes.grant(sandbox, invocation, token);
         table.set(invocation, InvocationTable.STATE, PLACED);
         table.set(invocation, InvocationTable.SANDBOX, sandbox);
@@ -153,9 +160,15 @@ final class Invocations {
                 (table.get(invocation, InvocationTable.FLAGS) & MAY_BOOK) != 0
                         && core.bookings.book(invocation, sandbox);
         wakeAt(invocation, deadlineNs < expiryNs && !isBooking ? deadlineNs : expiryNs);
+        final int function = table.get(invocation, InvocationTable.FUNCTION);
+        final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
+        core.loads.granted(invocation, function, worker);
         countPlacement(kind);
         core.observer.placed(invocation);
         core.responses.placed(invocation);
+        if (isHot) {
+            core.rebalancer.granted(function, worker, table.get(invocation, InvocationTable.ZONE));
+        }
     }
 
     private void countPlacement(final PlacementKind kind) {

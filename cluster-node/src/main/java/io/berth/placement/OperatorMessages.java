@@ -188,7 +188,7 @@ public final class OperatorMessages {
         int write(final MutableDirectBuffer buffer) {
             final StatusReplyEncoder reply = new StatusReplyEncoder();
             reply.wrapAndApplyHeader(buffer, 0, header).correlationId(correlationId);
-            return RecordFields.write(status, reply).encodedLength();
+            return RecordFields.write(status, reply).featureLevel(level).encodedLength();
         }
     }
 

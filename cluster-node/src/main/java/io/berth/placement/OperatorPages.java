@@ -171,7 +171,8 @@ public final class OperatorPages {
             int startFailures,
             boolean suspect,
             boolean drained,
-            long drainRemainingNs) {
+            long drainRemainingNs,
+            WorkerCpu cpu) {
         void digest(final StateDigest digest) {
             digest.add(workerId).add(incarnation).add(registrationEpoch);
             digest.add(lastHeardAgeNs).add(memoryMb).add(usedMb);
@@ -194,6 +195,9 @@ public final class OperatorPages {
             for (final WorkerDescription worker : items) {
                 digest.add(FIRST_KIND + 26);
                 worker.digest(digest);
+                if (level >= 3) {
+                    worker.cpu().digest(digest);
+                }
             }
             digest.add(FIRST_KIND + 27).add(nextCursor);
         }
@@ -223,11 +227,25 @@ public final class OperatorPages {
                         .startFailures(worker.startFailures())
                         .suspect(bool(worker.suspect()))
                         .drained(bool(worker.drained()))
+                        .cores(worker.cpu().cores())
+                        .availableCpu(worker.cpu().available())
+                        .idleCpu(worker.cpu().idle())
+                        .cpuDemand(worker.cpu().demand())
+                        .speed(worker.cpu().speed())
+                        .faulty(bool(worker.cpu().isFaulty()))
                         .name(worker.name())
                         .endpoint(worker.endpoint())
                         .labels(worker.labels());
             }
             return page.encodedLength();
+        }
+    }
+
+    /** The CPUs of a worker, in millicores. Cores are 0 if it reports no load. */
+    public record WorkerCpu(
+            int cores, int available, int idle, int demand, int speed, boolean isFaulty) {
+        void digest(final StateDigest digest) {
+            digest.add(cores).add(available).add(idle).add(demand).add(speed).add(isFaulty);
         }
     }
 
@@ -314,6 +332,28 @@ public final class OperatorPages {
             int priority,
             boolean cancelling,
             PlacementKind kind) {
+        public InvocationDescription withCause(final RejectReason other) {
+            return new InvocationDescription(
+                    invocationId,
+                    functionId,
+                    tenant,
+                    function,
+                    clientId,
+                    token,
+                    sandboxId,
+                    workerId,
+                    worker,
+                    ageNs,
+                    remainingNs,
+                    placedNs,
+                    position,
+                    state,
+                    other,
+                    priority,
+                    cancelling,
+                    kind);
+        }
+
         void digest(final StateDigest digest) {
             digest.add(invocationId).add(functionId).add(clientId).add(token);
             digest.add(tenant).add(function).add(worker);

@@ -38,6 +38,10 @@ final class Operators {
     static final int PAGE_FIXED_BYTES = 48;
     static final int FUNCTION_FIXED_BYTES = 105;
     static final int WORKER_FIXED_BYTES = 74;
+
+    /** What feature level 3 adds to each worker of a page. */
+    static final int WORKER_CPU_BYTES = 19;
+
     static final int TENANT_FIXED_BYTES = 30;
     static final int MAX_LOOKED_AT = 1024;
     private static final int FIRST_CELL_EPOCH = 1;
@@ -326,8 +330,9 @@ final class Operators {
                 + Limits.utf8Length(settings.labels());
     }
 
-    private static int bytesOf(final OperatorPages.WorkerDescription worker) {
+    private int bytesOf(final OperatorPages.WorkerDescription worker) {
         return WORKER_FIXED_BYTES
+                + (state.level.isAtLeast(3) ? WORKER_CPU_BYTES : 0)
                 + Limits.utf8Length(worker.name())
                 + Limits.utf8Length(worker.endpoint())
                 + Limits.utf8Length(worker.labels());
@@ -335,7 +340,7 @@ final class Operators {
 
     void listWorkers(final long sessionId, final long correlationId, final long cursor) {
         final WorkerPage page = new WorkerPage();
-        fill(page, state.workers, cursor, index -> true, this::describe, Operators::bytesOf);
+        fill(page, state.workers, cursor, index -> true, this::describe, this::bytesOf);
         send(page, sessionId, correlationId);
     }
 
@@ -386,7 +391,8 @@ final class Operators {
                 workers.get(worker, WorkerTable.START_FAILURES),
                 core.startFailures.isSuspect(worker),
                 core.workerDrains.isDrained(worker),
-                core.workerDrains.remainingNs(worker));
+                core.workerDrains.remainingNs(worker),
+                core.loads.describe(worker));
     }
 
     // ---- counts

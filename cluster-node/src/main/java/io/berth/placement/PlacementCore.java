@@ -1,6 +1,7 @@
 package io.berth.placement;
 
 import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.StateDigest;
 
 /**
  * The state and the collaborators that change it, wired once; each does one part of every command.
@@ -51,10 +52,16 @@ final class PlacementCore {
     final SandboxDemand demand;
     final CellEpochs epochs;
     final HelloValidator hellos;
+    final WorkerLoads loads = new WorkerLoads(this);
+    final CpuGate cpuGate = new CpuGate(this);
+    final Rebalancer rebalancer = new Rebalancer(this);
     PlacementObserver observer = PlacementObserver.NONE;
 
-    PlacementCore(final PlacementOutput output, final SimulatedPolicies simulated) {
-        this.output = output;
+    PlacementCore(
+            final PlacementOutput output,
+            final StateDigest digest,
+            final SimulatedPolicies simulated) {
+        this.output = new DigestingOutput(output, digest, state.level);
         this.simulated = simulated;
         commands = new WorkerCommands(this);
         sandboxes = new Sandboxes(this);

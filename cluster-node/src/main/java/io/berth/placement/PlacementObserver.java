@@ -29,6 +29,9 @@ interface PlacementObserver {
 
     default void waits(final int invocation) {}
 
+    /** The queue of the function has begun to wait for CPU. */
+    default void heldForCpu(final int function) {}
+
     default void placed(final int invocation) {}
 
     /** Before the request slot has the answer. */

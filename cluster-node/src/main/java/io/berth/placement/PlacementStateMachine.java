@@ -41,7 +41,7 @@ public final class PlacementStateMachine implements PlacementCommands, Placement
 
     /** For the day simulator only: with policies for comparison in place of the cell's. */
     public PlacementStateMachine(final PlacementOutput output, final SimulatedPolicies simulated) {
-        core = new PlacementCore(new DigestingOutput(output, digest), simulated);
+        core = new PlacementCore(output, digest, simulated);
         entries = new LogEntries(core, digest);
         state = core.state;
     }

@@ -7,6 +7,7 @@ import static io.berth.placement.state.FunctionTable.SLOT;
 import static io.berth.placement.state.PlacementState.CELL;
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.placement.ClientRequests.Invoke;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
@@ -292,6 +293,7 @@ final class QueueScheduler {
             rejectHopeless(function);
             return;
         }
+        core.cpuGate.reconsider(function);
         int looked = 0;
         boolean isGranted = true;
         while (isGranted
@@ -302,7 +304,7 @@ final class QueueScheduler {
             if (invocations.get(invocation, InvocationTable.DEADLINE_AT_NS) <= state.nowNs()) {
                 core.invocations.rejectLate(invocation);
             } else {
-                isGranted = grantNext(function, invocation, isItsTurn);
+                isGranted = grantNext(function, invocation, isItsTurn, false);
             }
             looked++;
         }
@@ -333,7 +335,7 @@ final class QueueScheduler {
             return false;
         }
         takeOut(function);
-        final boolean isGranted = grantNext(function, invocation, false);
+        final boolean isGranted = grantNext(function, invocation, false, true);
         mark(function);
         return isGranted;
     }
@@ -353,7 +355,14 @@ final class QueueScheduler {
                 || (older != NONE && state.runnable.isBefore(older, function));
     }
 
-    private boolean grantNext(final int function, final int invocation, final boolean isItsTurn) {
+    /**
+     * @param isRecalled whether the slot only changes hands, which adds no load.
+     */
+    private boolean grantNext(
+            final int function,
+            final int invocation,
+            final boolean isItsTurn,
+            final boolean isRecalled) {
         if (!core.limits.mayTakeSlot(function)) {
             return false;
         }
@@ -366,12 +375,20 @@ final class QueueScheduler {
         if (!isPaid && !mayTakeCapacity(function, isItsTurn)) {
             return false;
         }
+        if (!isPaid && !isRecalled && core.cpuGate.holdsGrant(function, workerOf(sandbox))) {
+            core.cpuGate.hold(function);
+            return false;
+        }
         if (!isPaid) {
             payFor(function, isItsTurn);
         }
         core.invocations.grant(
                 invocation, sandbox, isNew(sandbox) ? PlacementKind.COLD : PlacementKind.QUEUED);
         return true;
+    }
+
+    private int workerOf(final int sandbox) {
+        return state.sandboxes.get(sandbox, SandboxTable.WORKER);
     }
 
     /** No run has ended there yet. */
@@ -487,14 +504,20 @@ final class QueueScheduler {
      * @return a sandbox for an invocation that has just come, where the limits allow one more and
      *     nobody waits before it; -1: none.
      */
-    int takeOnArrival(final int function, final int zone) {
+    int takeOnArrival(final int function, final Invoke request) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         final boolean isFree =
                 functions.get(function, FunctionTable.QUEUED) == 0
                         && core.limits.mayTakeSlot(function)
                         && hasSlotsForAll(tenant, function)
                         && (core.capacity.mayTake(tenant) || core.warm.mayJoin(function));
-        final int sandbox = isFree ? core.warm.take(function, zone) : NONE;
+        final int sandbox = isFree ? core.warm.take(function, request.zone) : NONE;
+        if (sandbox != NONE
+                && !isPaid(sandbox)
+                && core.cpuGate.holdsArrival(
+                        function, workerOf(sandbox), request.flags, request.deadlineNs)) {
+            return NONE;
+        }
         if (sandbox != NONE
                 && tenants.get(tenant, TenantTable.CAPACITY_WAITERS) > 0
                 && !isPaid(sandbox)) {

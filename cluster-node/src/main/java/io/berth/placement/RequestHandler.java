@@ -221,7 +221,7 @@ final class RequestHandler {
                     state.invocations.capacity());
         } else {
             // An idle sandbox where the limits allow one more and nobody waits before.
-            final int sandbox = core.scheduler.takeOnArrival(function, request.zone);
+            final int sandbox = core.scheduler.takeOnArrival(function, request);
             final Wait wait =
                     sandbox == NONE ? mayQueue(client, slot, function, request) : Wait.NOT;
             if (sandbox == NONE && wait == Wait.NOT) {
@@ -254,7 +254,8 @@ final class RequestHandler {
             }
             return isQueueOpen(client, slot, function) ? Wait.BRIEFLY : Wait.NOT;
         }
-        final RejectReason spokenFor = core.limits.spokenFor(function);
+        final RejectReason spokenFor =
+                core.limits.spokenFor(function, (request.flags & InvokeFlags.HOLDS_CALLS) != 0);
         if (spokenFor != RejectReason.NONE
                 && !core.recalls.mayServe(client, function, request.flags, spokenFor)) {
             final long waiting = state.functions.get(function, FunctionTable.QUEUED);
@@ -324,7 +325,8 @@ final class RequestHandler {
                     core.scaleUp.size(function));
             return Wait.NOT;
         }
-        if (core.starts.tryStart(function, request.zone)) {
+        if (core.starts.tryStart(function, request.zone)
+                || core.starts.choice.lacksOnlyStartSlot(function)) {
             return Wait.UNTIL_DEADLINE;
         }
         if (core.recalls.mayServe(client, function, request.flags, RejectReason.NONE)) {

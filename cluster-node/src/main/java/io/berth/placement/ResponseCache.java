@@ -232,6 +232,9 @@ final class ResponseCache {
         placed.kind = PlacementKind.get((short) invocations.get(invocation, InvocationTable.KIND));
         placed.workerName = state.workers.get(worker, WorkerTable.NAME);
         placed.workerEndpoint = state.workers.get(worker, WorkerTable.ENDPOINT);
+        placed.cpuShare = core.loads.share(invocations.get(invocation, InvocationTable.FUNCTION));
+        placed.availableCpu = state.workers.get(worker, WorkerTable.AVAILABLE_CPU);
+        placed.cpuDemand = Math.max(0, core.loads.demand(worker) - placed.cpuShare);
         send(
                 placed,
                 client,

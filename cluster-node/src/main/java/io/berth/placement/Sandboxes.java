@@ -225,6 +225,7 @@ final class Sandboxes {
     void releaseSlot(final int slot) {
         final int sandbox = Slots.sandboxOf(slot);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
+        core.loads.released(slot);
         state.slots.free(slot);
         if (table.get(sandbox, SandboxTable.HELD) == 0) {
             workers.add(table.get(sandbox, SandboxTable.WORKER), WorkerTable.BUSY, -1);
@@ -235,6 +236,12 @@ final class Sandboxes {
         if (core.limits.freedForOthers(function)) {
             core.scheduler.tenantSlotFreed(functions.get(function, FunctionTable.TENANT));
         }
+    }
+
+    /** The holder of the slot is about to be told LOST. The slot stays held. */
+    void disown(final int slot) {
+        core.loads.released(slot);
+        state.slots.disown(slot);
     }
 
     /** Commands the stop; a holder keeps its slot until the worker's word. */
@@ -413,6 +420,7 @@ final class Sandboxes {
         if (current == STARTING) {
             functions.add(function, FunctionTable.STARTING, by);
             workers.add(worker, WorkerTable.STARTING, by);
+            core.loads.startsChanged(function, worker, by);
             state.candidates.changed(worker);
         } else if (current == IDLE) {
             functions.add(function, FunctionTable.IDLE, by);

@@ -56,7 +56,7 @@ final class StartFailures {
      *     one to avoid.
      */
     int passes(final int function) {
-        if (state.fleet.hasSuspects()) {
+        if (state.fleet.hasSuspects() || state.cpu.faulty() > 0) {
             return PASSES;
         }
         return functions.get(function, FunctionTable.LAST_FAILED_WORKER) == NONE ? 1 : 2;
@@ -68,6 +68,10 @@ final class StartFailures {
      * @return whether a start of the function must not go to the worker in this pass.
      */
     boolean isAvoided(final int function, final int worker, final int pass) {
+        if (workers.get(worker, WorkerTable.FAULTY) == 1
+                && state.cpu.faulty() < state.candidates.size()) {
+            return true; // It is tried only if all are faulty, so that the caller learns the cause.
+        }
         if (isSuspect(worker)) {
             return pass < PASSES - 1 || workers.get(worker, WorkerTable.STARTING) > 0;
         }
@@ -76,7 +80,8 @@ final class StartFailures {
     }
 
     boolean isSuspect(final int worker) {
-        return workers.get(worker, WorkerTable.SUSPECT_UNTIL_NS) > state.nowNs();
+        return workers.get(worker, WorkerTable.SUSPECT_UNTIL_NS) > state.nowNs()
+                || workers.get(worker, WorkerTable.FAULTY) == 1;
     }
 
     /**

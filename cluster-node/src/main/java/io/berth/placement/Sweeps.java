@@ -186,7 +186,7 @@ final class Sweeps {
     private void bury(final int worker, final int sandbox) {
         for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
             final int invocation = state.slots.holder(slot);
-            state.slots.disown(slot);
+            core.sandboxes.disown(slot);
             if (workers.get(worker, WorkerTable.RELEASE_AT_ONCE) == 1) {
                 core.sandboxes.releaseSlot(slot);
             }

@@ -43,6 +43,9 @@ final class WaitReason {
         if (limit != RejectReason.NONE) {
             return limit;
         }
+        if (core.cpuGate.isHeld(function)) {
+            return RejectReason.NO_CPU;
+        }
         if (core.demand.missing(function) <= 0) {
             return RejectReason.SANDBOX_EXPECTED;
         }
@@ -56,7 +59,11 @@ final class WaitReason {
             return RejectReason.NO_LABELLED_WORKER;
         }
         if (state.candidates.mostFreeMb() < functions.get(function, FunctionTable.MEMORY_MB)) {
-            return RejectReason.NO_CAPACITY;
+            final boolean fitsBehindStarts =
+                    state.level.isAtLeast(3)
+                            && state.candidates.behindStarts().mostFreeMb()
+                                    >= functions.get(function, FunctionTable.MEMORY_MB);
+            return fitsBehindStarts ? RejectReason.NO_START_SLOT : RejectReason.NO_CAPACITY;
         }
         return core.capacity.mayTake(functions.get(function, FunctionTable.TENANT))
                 ? RejectReason.SANDBOX_EXPECTED
@@ -67,6 +74,9 @@ final class WaitReason {
         final RejectReason limit = core.limits.blocking(function);
         if (limit != RejectReason.NONE) {
             return limit;
+        }
+        if (core.cpuGate.isHeld(function)) {
+            return RejectReason.NO_CPU;
         }
         if (core.warm.hasAny(function)) {
             return core.capacity.mayTake(functions.get(function, FunctionTable.TENANT))
@@ -90,7 +100,9 @@ final class WaitReason {
             return RejectReason.NO_LABELLED_WORKER;
         }
         if (!core.starts.choice.fitsAnywhere(function)) {
-            return RejectReason.NO_CAPACITY;
+            return core.starts.choice.lacksOnlyStartSlot(function)
+                    ? RejectReason.NO_START_SLOT
+                    : RejectReason.NO_CAPACITY;
         }
         return core.capacity.mayTake(functions.get(function, FunctionTable.TENANT))
                 ? RejectReason.SANDBOX_EXPECTED

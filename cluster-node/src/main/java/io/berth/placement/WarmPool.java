@@ -7,11 +7,12 @@ import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
+import io.berth.wire.CpuLoad;
 
 /** Finds the started sandbox that serves next. */
 final class WarmPool {
     private static final int MAX_POOL_STEPS = 64;
-    private static final int MAX_LOOKED_AT_FOR_ZONE = 32;
+    private static final int MAX_COMPARED = 32;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -26,7 +27,8 @@ final class WarmPool {
     /**
      * @return the fullest sandbox of the function that has room, else the most recently used idle
      *     one, or -1. Either is on an ACTIVE worker, and in the zone asked for where such a one is
-     *     among the first {@value #MAX_LOOKED_AT_FOR_ZONE}.
+     *     among the first {@value #MAX_COMPARED}. If its worker has no free core, the least loaded
+     *     of those is taken instead (rule 56).
      */
     int take(final int function, final int zone) {
         final boolean isShared = state.functions.perSandbox(function) > 1;
@@ -35,20 +37,62 @@ final class WarmPool {
         }
         final int fullest = isShared ? first(state.busy, function) : NONE;
         final int best = fullest == NONE ? first(state.pool, function) : fullest;
-        if (best == NONE || zone > Limits.MAX_ZONE) {
-            return best;
+        if (best == NONE) {
+            return NONE;
         }
         final IndexList list = fullest == NONE ? state.pool : state.busy;
-        int sandbox = best;
-        for (int i = 0; i < MAX_LOOKED_AT_FOR_ZONE && isListed(sandbox); i++) {
-            if (state.workers.get(sandboxes.get(sandbox, SandboxTable.WORKER), WorkerTable.ZONE)
-                            == zone
-                    && mayServe(sandbox)) {
+        final int inZone = zone > Limits.MAX_ZONE ? NONE : firstInZone(list, best, zone);
+        final int preferred = inZone == NONE ? best : inZone;
+        if (CpuLoad.isFree(slowdownOf(preferred))) {
+            return preferred;
+        }
+        final int keptZone = inZone == NONE ? Limits.ANY_ZONE : zone;
+        final int lighter = leastLoaded(list, preferred, preferred, keptZone);
+        return fullest == NONE
+                ? lighter
+                : leastLoaded(state.pool, state.pool.first(function), lighter, keptZone);
+    }
+
+    private int firstInZone(final IndexList list, final int from, final int zone) {
+        int sandbox = from;
+        for (int i = 0; i < MAX_COMPARED && isListed(sandbox); i++) {
+            if (isInZone(sandbox, zone) && mayServe(sandbox)) {
                 return sandbox;
             }
             sandbox = list.next(sandbox);
         }
+        return NONE;
+    }
+
+    /**
+     * The first sandbox with a free core, else the least loaded; the more recently used of equals.
+     */
+    private int leastLoaded(final IndexList list, final int from, final int soFar, final int zone) {
+        int best = soFar;
+        int lowest = slowdownOf(best);
+        int sandbox = from;
+        int looked = 0;
+        while (looked++ < MAX_COMPARED && isListed(sandbox) && !CpuLoad.isFree(lowest)) {
+            final int slowdown = slowdownOf(sandbox);
+            if (CpuLoad.isClearlyLower(slowdown, lowest)
+                    && (zone > Limits.MAX_ZONE || isInZone(sandbox, zone))
+                    && mayServe(sandbox)) {
+                best = sandbox;
+                lowest = slowdown;
+            }
+            sandbox = list.next(sandbox);
+        }
+        core.steps.takeNodes(looked);
         return best;
+    }
+
+    private boolean isInZone(final int sandbox, final int zone) {
+        return state.workers.get(sandboxes.get(sandbox, SandboxTable.WORKER), WorkerTable.ZONE)
+                == zone;
+    }
+
+    private int slowdownOf(final int sandbox) {
+        return core.loads.slowdown(sandboxes.get(sandbox, SandboxTable.WORKER));
     }
 
     /** Whether {@link #take} would give a sandbox that is busy already. */

@@ -10,8 +10,8 @@ import io.berth.placement.state.TenantTable;
 /**
  * The statement that no capacity is left unused: once an entry and its sweeps are over, no head of
  * an eligible queue passes limits, tokens, start caps, labels and memory on some worker. A queue is
- * eligible unless its tenant has used its deficit of the round while capacity is gathered. Walks
- * over all functions: for tests and inspection.
+ * eligible unless it waits for CPU, or its tenant has used its deficit of the round while capacity
+ * is gathered. Walks over all functions: for tests and inspection.
  */
 final class WorkConservation {
     private final PlacementCore core;
@@ -56,6 +56,7 @@ final class WorkConservation {
                 || functions.get(function, FunctionTable.DELETED) == 1
                 || state.invocations.get(head, InvocationTable.DEADLINE_AT_NS) <= state.nowNs()
                 || !core.limits.mayTakeSlot(function)
+                || core.cpuGate.isHeld(function)
                 || isTurnOfOthers(functions.get(function, FunctionTable.TENANT))) {
             return null;
         }

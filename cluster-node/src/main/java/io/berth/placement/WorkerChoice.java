@@ -10,9 +10,13 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.PlacementPolicy;
+import io.berth.wire.CpuLoad;
 
 /** Finds the worker for a new sandbox by the policy. */
 final class WorkerChoice implements ColdPlacementPolicy.Fleet {
+
+    /** Workers that are compared by their load. In a larger fleet, this is a random sample. */
+    private static final int MAX_COMPARED = 32;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -67,11 +71,12 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
             return NONE;
         }
         final int passes = core.startFailures.passes(function);
-        for (pass = 0; pass < passes; pass++) {
+        for (pass = 0; pass < passes && isPassAllowed(); pass++) {
             final int candidate = policy.choose(this, state.random);
+            final int worker = candidate >= 0 ? byLoad(state.candidates.get(candidate)) : NONE;
             core.steps.takeNodes(capacity.takeVisited());
-            if (candidate >= 0) {
-                return state.candidates.get(candidate);
+            if (worker != NONE) {
+                return worker;
             }
         }
         if (passes == 1
@@ -102,7 +107,7 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
             return false;
         }
         final int passes = core.startFailures.passes(function);
-        for (pass = 0; pass < passes; pass++) {
+        for (pass = 0; pass < passes && isPassAllowed(); pass++) {
             final boolean isFound =
                     capacity.mostFree(memoryMb, labels, inUse(ALL_ZONES), taken) >= 0;
             core.steps.takeNodes(capacity.takeVisited());
@@ -111,6 +116,92 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
             }
         }
         return false;
+    }
+
+    /**
+     * Whether a healthy worker has room for the function, and takes the start once others have
+     * ended.
+     */
+    boolean lacksOnlyStartSlot(final int forFunction) {
+        if (!state.level.isAtLeast(3) || state.sandboxes.isFull()) {
+            return false;
+        }
+        seek(forFunction);
+        final int before = pass;
+        pass = StartFailures.PASSES - 2;
+        final CapacityIndex behindStarts = state.candidates.behindStarts();
+        final boolean isFound =
+                behindStarts.next(0, memoryMb, labels, inUse(ALL_ZONES), taken) >= 0;
+        core.steps.takeNodes(behindStarts.takeVisited());
+        pass = before;
+        return isFound;
+    }
+
+    /**
+     * The last pass tries suspect workers, which is pointless while a healthy one will have room
+     * soon.
+     */
+    private boolean isPassAllowed() {
+        return pass < StartFailures.PASSES - 1 || !awaitsHealthyWorker(function);
+    }
+
+    /**
+     * Whether a healthy worker can take the function after a start has ended there, or an eviction.
+     */
+    boolean awaitsHealthyWorker(final int forFunction) {
+        return lacksOnlyStartSlot(forFunction) || core.eviction.canMakeRoomOnHealthy(forFunction);
+    }
+
+    /** Whether one more call or start gets a core of its own there, of about the usual speed. */
+    boolean hasFreeCore(final int worker) {
+        return CpuLoad.isFree(core.loads.slowdown(worker));
+    }
+
+    /**
+     * Keeps the choice of the policy if that worker has a free core, and else takes the least
+     * loaded one that fits (rule 56). A zone that was asked for and found is kept.
+     */
+    private int byLoad(final int chosen) {
+        int best = chosen;
+        int lowest = core.loads.slowdown(chosen);
+        if (CpuLoad.isFree(lowest)) {
+            return chosen;
+        }
+        final long zones = workers.get(chosen, WorkerTable.ZONE) == zone ? askedZones() : ALL_ZONES;
+        final int first = nextThatFits(state.random.nextBelow(candidates()), zones);
+        int candidate = first;
+        for (int i = 0; i < MAX_COMPARED && !CpuLoad.isFree(lowest); i++) {
+            final int worker = state.candidates.get(candidate);
+            final int slowdown = core.loads.slowdown(worker);
+            if (slowdown < lowest) {
+                best = worker;
+                lowest = slowdown;
+            }
+            candidate = nextThatFits((candidate + 1) % candidates(), zones);
+            if (candidate == first) {
+                break;
+            }
+        }
+        return best;
+    }
+
+    /**
+     * The least loaded of some workers that could serve the function if they had room; -1 if there
+     * is none.
+     */
+    int leastLoadedWithoutRoom(final int forFunction) {
+        final int size = candidates();
+        final int first = size == 0 ? 0 : state.random.nextBelow(size);
+        int best = NONE;
+        for (int i = 0; i < size && i < MAX_COMPARED; i++) {
+            final int worker = state.candidates.get((first + i) % size);
+            if (core.eviction.mayServe(worker, forFunction)
+                    && (best == NONE || core.loads.slowdown(worker) < core.loads.slowdown(best))) {
+                best = worker;
+            }
+        }
+        core.steps.takeNodes(Math.min(size, MAX_COMPARED));
+        return best;
     }
 
     private void seek(final int forFunction) {

@@ -238,7 +238,7 @@ final class WorkerEventHandler {
             return false;
         }
         core.sandboxes.becomeStuck(sandbox);
-        state.slots.disown(slot);
+        core.sandboxes.disown(slot);
         core.invocations.lose(invocation);
         return true;
     }

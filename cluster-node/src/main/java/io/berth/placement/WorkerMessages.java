@@ -99,6 +99,7 @@ public final class WorkerMessages {
                     .registrationEpoch(registrationEpoch)
                     .lastEventApplied(lastEventApplied)
                     .pulseNumber(pulseNumber)
+                    .featureLevel(level)
                     .encodedLength();
         }
     }

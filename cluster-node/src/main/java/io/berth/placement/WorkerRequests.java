@@ -22,6 +22,12 @@ public final class WorkerRequests {
         public long lastCommandApplied;
         public long lastEventSent;
         public long pulseNumber;
+        private final LoadReport load = new LoadReport();
+
+        /** The load that it reports, if any. */
+        public LoadReport load() {
+            return load;
+        }
 
         /** Takes over what a session has sent. */
         public void read(final long fromSession, final WorkerPulseDecoder message) {
@@ -31,6 +37,7 @@ public final class WorkerRequests {
             lastCommandApplied = message.lastCommandApplied();
             lastEventSent = message.lastEventSent();
             pulseNumber = message.pulseNumber();
+            load.read(message);
         }
 
         @Override
@@ -41,7 +48,14 @@ public final class WorkerRequests {
             final int worker =
                     log.core.workerSessions.current(
                             sessionId, workerId, registrationEpoch, lastCommandApplied);
+            final boolean hasLoad = load.cores > 0 && log.core.state.level.isAtLeast(3);
+            if (hasLoad) {
+                load.addTo(digest);
+            }
             if (worker != NONE) {
+                if (hasLoad) {
+                    log.core.loads.report(worker, load);
+                }
                 log.core.workerSessions.acknowledge(worker, pulseNumber);
             }
         }
@@ -175,6 +189,7 @@ public final class WorkerRequests {
             if (worker != NONE) {
                 log.core.bookings.areTaken(worker);
                 log.core.bookings.count(worker, this);
+                log.core.rebalancer.useBegins();
             }
             for (int i = 0; i < bookings.size(); i++) {
                 final BookingRuns booking = bookings.get(i);

@@ -379,7 +379,8 @@ class EgressPublisherTest {
                             11,
                             true,
                             false,
-                            12));
+                            12,
+                            new OperatorPages.WorkerCpu(2_000, 1_500, 500, 900, 1_000, false)));
         }
         say(WorkerPage.class, SESSION, 6, RejectReason.NONE, all, 17);
         final WorkerPageDecoder workers = decoded(new WorkerPageDecoder());

@@ -175,16 +175,7 @@ final class InboundSamples {
                                 .name("worker-1")
                                 .endpoint("127.0.0.1:4000")
                                 .labels("gpu,disk=ssd")));
-        samples.put(
-                "workerPulse",
-                bytes(
-                        new WorkerPulseEncoder()
-                                .wrapAndApplyHeader(buffer(), 0, HEADER)
-                                .workerId(1)
-                                .registrationEpoch(2)
-                                .lastCommandApplied(3)
-                                .lastEventSent(4)
-                                .pulseNumber(5)));
+        samples.put("workerPulse", bytes(workerPulse()));
         samples.put("workerEvents", bytes(workerEvents()));
         samples.put(
                 "workerResync",
@@ -534,5 +525,17 @@ final class InboundSamples {
                 .featureLevel(1)
                 .bestOf((short) 26)
                 .coldPolicy((short) 0);
+    }
+
+    private static WorkerPulseEncoder workerPulse() {
+        final WorkerPulseEncoder pulse =
+                new WorkerPulseEncoder().wrapAndApplyHeader(buffer(), 0, HEADER);
+        pulse.workerId(1)
+                .registrationEpoch(2)
+                .lastCommandApplied(3)
+                .lastEventSent(4)
+                .pulseNumber(5)
+                .functionsCount(0);
+        return pulse;
     }
 }

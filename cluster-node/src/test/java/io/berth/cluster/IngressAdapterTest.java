@@ -273,6 +273,8 @@ class IngressAdapterTest {
 
     @Test
     void shouldNotTakeFlagsThatAreNotDefined() {
+        assertFlagsAreKnown(6);
+        adapter.featureLevel(2);
         assertFlagsAreKnown(5);
         adapter.featureLevel(FeatureLevel.FIRST);
         assertFlagsAreKnown(3);

@@ -24,7 +24,7 @@ class PageBytesTest {
                 Operators.FUNCTION_FIXED_BYTES);
         assertEquals(
                 WorkerPageEncoder.WorkersEncoder.sbeBlockLength() + 3 * TEXT_HEADER,
-                Operators.WORKER_FIXED_BYTES);
+                Operators.WORKER_FIXED_BYTES + Operators.WORKER_CPU_BYTES);
         assertEquals(
                 TenantPageEncoder.TenantsEncoder.sbeBlockLength() + TEXT_HEADER,
                 Operators.TENANT_FIXED_BYTES);

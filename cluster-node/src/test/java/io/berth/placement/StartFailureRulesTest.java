@@ -247,7 +247,7 @@ class StartFailureRulesTest {
     }
 
     @Test
-    void shouldMakeRoomElsewhereWhileASuspectWorkerHasItsOneStart() {
+    void shouldEvictOnAHealthyWorkerBeforeItTriesASuspectOne() {
         worker("w1", 1_024);
         makeSuspect();
         for (int i = 0; i < 3; i++) {
@@ -258,16 +258,17 @@ class StartFailureRulesTest {
         final Said placed = cell.out.last("placed");
         good.event(WorkerEventKind.COMPLETED, placed.longArg(6), placed.longArg(5));
         final long function = cell.function("f");
-        client.invoke(5, 1, function, Cell.MAY_WAIT, 3_600_000);
-        assertTrue(of(takeStart()) == workers.get(0), "no other fits");
         cell.out.clear();
-        client.invoke(6, 1, function, Cell.MAY_WAIT, 3_600_000);
+        client.invoke(5, 1, function, Cell.MAY_WAIT, 3_600_000);
+        assertFalse(cell.out.has("startSandbox"), "only the suspect worker has free memory");
         assertEquals(
                 placed.longArg(6),
                 cell.out.only("stopSandbox").longArg(4),
                 "an idle sandbox makes way");
         good.event(WorkerEventKind.STOPPED, placed.longArg(6), 0);
         assertTrue(of(takeStart()) == good);
+        client.invoke(6, 1, function, Cell.MAY_WAIT, 3_600_000);
+        assertTrue(of(takeStart()) == workers.get(0), "nothing is left to evict");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.wire.CpuLoad;
 import java.util.Arrays;
 
 /**
@@ -8,15 +9,19 @@ import java.util.Arrays;
  */
 public final class Candidates {
     private static final int FIRST_LENGTH = 16;
+    private static final long STARTS_PER_CORE = 2;
 
     private final WorkerTable workers;
+    private final FleetCpu cpu;
     private final CapacityIndex capacity = new CapacityIndex();
+    private final CapacityIndex behindStarts = new CapacityIndex();
     private int[] members = new int[FIRST_LENGTH];
     private int size;
     private int maxStartsPerWorker;
 
-    Candidates(final WorkerTable workers) {
+    Candidates(final WorkerTable workers, final FleetCpu cpu) {
         this.workers = workers;
+        this.cpu = cpu;
     }
 
     void maxStartsPerWorker(final int most) {
@@ -46,7 +51,13 @@ public final class Candidates {
         return freeMb < 0 ? 0 : freeMb;
     }
 
+    /** The capacity of the workers that are closed only because all their start slots are taken. */
+    public CapacityIndex behindStarts() {
+        return behindStarts;
+    }
+
     public void add(final int worker) {
+        cpu.count(worker, 1);
         if (size == members.length) {
             members = Arrays.copyOf(members, size * 2);
         }
@@ -56,12 +67,14 @@ public final class Candidates {
     }
 
     public void remove(final int worker) {
+        cpu.count(worker, -1);
         final int at = workers.get(worker, WorkerTable.CANDIDATE);
         size--;
         members[at] = members[size];
         workers.set(members[at], WorkerTable.CANDIDATE, at);
         workers.set(worker, WorkerTable.CANDIDATE, RecordTable.NONE);
         capacity.cut(size);
+        behindStarts.cut(size);
         if (at != size) {
             changed(members[at]);
         }
@@ -74,19 +87,31 @@ public final class Candidates {
     public void changed(final int worker) {
         final int at = workers.get(worker, WorkerTable.CANDIDATE);
         if (at != RecordTable.NONE) {
-            capacity.set(
-                    at,
-                    openMb(worker),
-                    workers.get(worker, WorkerTable.LABELS),
-                    workers.get(worker, WorkerTable.ZONE));
+            final int freeMb = openMb(worker);
+            final boolean hasSlot = hasStartSlot(worker);
+            final long labels = workers.get(worker, WorkerTable.LABELS);
+            final int zone = workers.get(worker, WorkerTable.ZONE);
+            capacity.set(at, hasSlot ? freeMb : CapacityIndex.NONE, labels, zone);
+            behindStarts.set(at, hasSlot ? CapacityIndex.NONE : freeMb, labels, zone);
         }
+    }
+
+    /**
+     * Whether the worker takes one more start. Starts that compute only slow each other down, so a
+     * worker that reports its load takes just enough of them to keep its CPUs busy.
+     */
+    public boolean hasStartSlot(final int worker) {
+        final int available = workers.get(worker, WorkerTable.AVAILABLE_CPU);
+        return workers.get(worker, WorkerTable.STARTING) < maxStartsPerWorker
+                && (available == 0
+                        || workers.get(worker, WorkerTable.START_DEMAND)
+                                < STARTS_PER_CORE * available + CpuLoad.ONE);
     }
 
     private int openMb(final int worker) {
         final boolean isOpen =
                 workers.get(worker, WorkerTable.SANDBOXES)
                                 < workers.get(worker, WorkerTable.MAX_SANDBOXES)
-                        && workers.get(worker, WorkerTable.STARTING) < maxStartsPerWorker
                         && !workers.isOverfull(worker);
         final int freeMb =
                 workers.get(worker, WorkerTable.MEMORY_MB)
@@ -108,6 +133,7 @@ public final class Candidates {
         }
         members[at] = worker;
         size = total;
+        cpu.count(worker, 1);
         changed(worker);
         return true;
     }

@@ -213,7 +213,7 @@ public final class CellTable extends RecordTable {
     static final IntColumn SKIPPED_ROOT = ROW.index();
 
     static {
-        ROW.sinceLevel2(new BookingCellEncoder());
+        ROW.sinceLevel(2, new BookingCellEncoder());
     }
 
     /** Runs so far that began under a booking after its first. */

@@ -54,7 +54,7 @@ public final class ClientTable extends RecordTable {
     static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static {
-        ROW.sinceLevel2(new BookingClientsEncoder());
+        ROW.sinceLevel(2, new BookingClientsEncoder());
     }
 
     /** Calls that wait in the client, as it last told. No decision depends on it. */

@@ -32,7 +32,7 @@ public final class CommandTable extends RecordTable {
     static final IntColumn LIST_NEXT = ROW.int32("listNext", NONE);
 
     static {
-        ROW.sinceLevel2(new SharedCommandsEncoder());
+        ROW.sinceLevel(2, new SharedCommandsEncoder());
     }
 
     /** Number of the slot in the sandbox. */

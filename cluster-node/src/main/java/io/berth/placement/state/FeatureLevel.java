@@ -11,7 +11,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** What this version decides where the cell lets it; new cells start with it. */
-    public static final int NEWEST = 2;
+    public static final int NEWEST = 3;
 
     private int inForce = FIRST;
 

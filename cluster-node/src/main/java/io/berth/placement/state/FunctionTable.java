@@ -2,6 +2,7 @@ package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.BookingFunctionsEncoder;
 import io.berth.schemas.snapshot.FunctionEncoder;
+import io.berth.schemas.snapshot.FunctionLoadsEncoder;
 
 /** Functions, their settings, counts, queue and sandboxes. */
 public final class FunctionTable extends RecordTable {
@@ -227,7 +228,7 @@ public final class FunctionTable extends RecordTable {
     public static final TextColumn CODE = ROW.text("code");
 
     static {
-        ROW.sinceLevel2(new BookingFunctionsEncoder());
+        ROW.sinceLevel(2, new BookingFunctionsEncoder());
     }
 
     /** As BookingMode. */
@@ -277,6 +278,28 @@ public final class FunctionTable extends RecordTable {
     static final IntColumn VERSION_NEXT = VERSION_HEAD;
     static final IntColumn ALIAS_HEAD = ROW.index();
     static final IntColumn ALIAS_TAIL = ROW.index();
+
+    static {
+        ROW.sinceLevel(3, new FunctionLoadsEncoder());
+    }
+
+    /** Millicores that one call needs; 0 until a worker has measured it. */
+    public static final IntColumn CPU_SHARE = ROW.bits("cpuShare", 14);
+
+    /** 1 if its queue was left waiting for CPU when it was last served. */
+    public static final IntColumn HELD_FOR_CPU = ROW.bits("heldForCpu", 1);
+
+    /** Duration of a call that never waits for a CPU; 0 until a worker has measured it. */
+    public static final LongColumn SOLO_RUN_NS = ROW.word("soloRunNs");
+
+    /** When its queue first waited for CPU since it was last empty; 0 if it has not. */
+    public static final LongColumn CPU_WAIT_SINCE_NS = ROW.word("cpuWaitSinceNs");
+
+    /** When a run or start last ended during that wait. */
+    public static final LongColumn PROGRESS_NS = ROW.word("progressNs");
+
+    /** The cluster time before which no sandbox is started to move it. */
+    public static final LongColumn MOVE_AT_NS = ROW.word("moveAtNs");
 
     FunctionTable() {
         super(ROW);

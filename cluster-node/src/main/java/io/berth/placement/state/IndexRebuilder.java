@@ -21,8 +21,22 @@ final class IndexRebuilder {
         state.openBookings.rebuild();
         return rebuildWorkers(state)
                 && rebuildSandboxes(state)
+                && rebuildActiveFunctions(state)
                 && areHistogramsOwned(state)
                 && rebuildWaiters(state);
+    }
+
+    private static boolean rebuildActiveFunctions(final PlacementState state) {
+        final FunctionTable functions = state.functions;
+        for (int i = 0; i < functions.highWater(); i++) {
+            if (functions.isLive(i) && functions.get(i, FunctionTable.IN_FLIGHT) > 0) {
+                if (!state.tenants.isLive(functions.get(i, FunctionTable.TENANT))) {
+                    return false;
+                }
+                state.cpu.functionActive(functions.get(i, FunctionTable.TENANT), 1);
+            }
+        }
+        return true;
     }
 
     private static boolean areHistogramsOwned(final PlacementState state) {

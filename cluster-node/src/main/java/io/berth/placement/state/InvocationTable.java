@@ -2,6 +2,7 @@ package io.berth.placement.state;
 
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.snapshot.BookingsEncoder;
+import io.berth.schemas.snapshot.InvocationLoadsEncoder;
 import io.berth.schemas.snapshot.InvocationsEncoder;
 
 /** Open invocations. */
@@ -100,7 +101,7 @@ public final class InvocationTable extends RecordTable {
     public static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static {
-        ROW.sinceLevel2(new BookingsEncoder());
+        ROW.sinceLevel(2, new BookingsEncoder());
     }
 
     /** Whether its placement is a booking, and its worker has told of it. */
@@ -139,6 +140,13 @@ public final class InvocationTable extends RecordTable {
 
     /** Next of the open bookings of its tenant. */
     static final IntColumn TENANT_NEXT = ROW.index();
+
+    static {
+        ROW.sinceLevel(3, new InvocationLoadsEncoder());
+    }
+
+    /** Millicores that it adds to the demand on its worker while it holds a slot. */
+    public static final IntColumn CPU_CHARGE = ROW.bits("cpuCharge", 14);
 
     public InvocationTable() {
         super(ROW);

@@ -4,6 +4,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.wire.SplitMix;
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -50,6 +51,9 @@ public final class PlacementState {
                     invocations,
                     commands,
                     histograms);
+
+    /** Every table that a snapshot holds. */
+    final List<RecordTable> savedTables = allTables();
 
     public final IndexList[] queues = {
         queue(FunctionTable.QUEUE_HEAD_0, FunctionTable.QUEUE_TAIL_0),
@@ -147,7 +151,8 @@ public final class PlacementState {
                             WorkerTable.DRAIN_DEADLINE_NS,
                             WorkerTable.DRAIN_DEADLINE_PLACE));
     public final SlotBlocks slotBlocks = new SlotBlocks();
-    public final Candidates candidates = new Candidates(workers);
+    public final FleetCpu cpu = new FleetCpu(workers, tenants);
+    public final Candidates candidates = new Candidates(workers, cpu);
     public final FleetCounts fleet = new FleetCounts();
 
     /** Session to {@code index << 1 | kind of peer}. */
@@ -165,6 +170,14 @@ public final class PlacementState {
 
     public CellSettings settings;
     public PolicySettings policy;
+
+    private List<RecordTable> allTables() {
+        final List<RecordTable> all = new ArrayList<>(tables);
+        all.addAll(laterTables);
+        all.add(cell);
+        all.add(requestSlots);
+        return List.copyOf(all);
+    }
 
     private IndexList queue(final IntColumn headColumn, final IntColumn tailColumn) {
         return new IndexList(
@@ -198,11 +211,7 @@ public final class PlacementState {
     /** From here on decides by this feature level; a lower one than before changes nothing. */
     public void raiseLevel(final int featureLevel) {
         level.raise(featureLevel);
-        if (level.isAtLeast(2)) {
-            tables.forEach(RecordTable::digestAll);
-            cell.digestAll();
-            requestSlots.digestAll();
-        }
+        savedTables.forEach(table -> table.digestUpTo(level.inForce()));
     }
 
     /** Takes the settings: bounds of the tables from here on. */

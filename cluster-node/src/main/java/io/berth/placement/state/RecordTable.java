@@ -35,17 +35,19 @@ public class RecordTable {
 
     private static final int CHUNK_MASK = (1 << CHUNK_BITS) - 1;
 
-    private final RecordFormat format;
-    private final RecordFormat laterFormat;
+    private final RecordFormat[] formats = new RecordFormat[FeatureLevel.NEWEST + 1];
+    private final long[][] addedMasks = new long[FeatureLevel.NEWEST + 1][];
     private final int words;
     private final long[] newRow;
     private final String[][] texts;
-    private final long[] newestMasks;
-    private final long[] laterMasks;
-    private long[] stateMasks;
 
-    /** Those after the {@link #stateMasks} are in a digest only where something of them is set. */
-    private int digestedWords;
+    /** For each word, the bits that are part of the state at the feature level in force. */
+    private final long[] stateMasks;
+
+    /**
+     * The same for the words of the first level. Later words are digested only where any is set.
+     */
+    private long[] firstMasks;
 
     private long[][] chunks = new long[1][0];
     private int capacity;
@@ -54,24 +56,27 @@ public class RecordTable {
     private int size;
 
     RecordTable(final RowLayout layout) {
-        format = layout.format();
-        laterFormat = layout.laterFormat();
+        for (int level = FeatureLevel.FIRST; level <= FeatureLevel.NEWEST; level++) {
+            formats[level] = layout.format(level);
+            addedMasks[level] = layout.addedMasks(level);
+        }
         words = layout.words() <= LINK ? LINK + 1 : layout.words();
         newRow = Arrays.copyOf(layout.newRow(), words);
         texts = new String[layout.texts()][FIRST_TEXTS];
-        newestMasks = layout.stateMasks();
-        stateMasks = layout.firstMasks();
-        digestedWords = stateMasks.length;
-        laterMasks = newestMasks.clone();
-        for (int i = 0; i < digestedWords; i++) {
-            laterMasks[i] &= ~stateMasks[i];
-        }
+        stateMasks = layout.addedMasks(FeatureLevel.FIRST);
+        firstMasks = Arrays.copyOf(stateMasks, layout.firstWords());
     }
 
-    /** Digests have the columns of feature level 2, too. */
-    final void digestAll() {
-        stateMasks = Arrays.copyOf(newestMasks, stateMasks.length);
-        digestedWords = newestMasks.length;
+    /** From now on digests cover the columns of all feature levels up to this one. */
+    final void digestUpTo(final int featureLevel) {
+        for (int level = FeatureLevel.FIRST;
+                level <= Math.min(featureLevel, FeatureLevel.NEWEST);
+                level++) {
+            for (int i = 0; i < stateMasks.length; i++) {
+                stateMasks[i] |= addedMasks[level][i];
+            }
+        }
+        firstMasks = Arrays.copyOf(stateMasks, firstMasks.length);
     }
 
     public final void bound(final int newCapacity) {
@@ -272,35 +277,41 @@ public class RecordTable {
     // ---- snapshot
 
     final RecordFormat format() {
-        return format;
+        return formats[FeatureLevel.FIRST];
     }
 
     /**
-     * @return how the columns that came with feature level 2 stand in a snapshot; null: there are
-     *     none.
+     * How the columns that came with a feature level stand in a snapshot; null if it saves none.
      */
-    final RecordFormat laterFormat() {
-        return laterFormat;
+    final RecordFormat format(final int level) {
+        return formats[level];
     }
 
     /**
-     * @return whether any column of the record is set that came with feature level 2.
+     * The format that is saved under this template, of any feature level; null if there is none.
      */
-    private boolean hasLater(final int index) {
+    final RecordFormat formatOf(final int templateId) {
+        for (final RecordFormat format : formats) {
+            if (format != null && format.templateId() == templateId) {
+                return format;
+            }
+        }
+        return null;
+    }
+
+    /** Whether a snapshot has the record in the format of this feature level. */
+    final boolean isSaved(final int index, final int level) {
+        return isSaved(index) && (level == FeatureLevel.FIRST || hasAny(index, addedMasks[level]));
+    }
+
+    private boolean hasAny(final int index, final long[] masks) {
         final long[] chunk = chunks[index >> CHUNK_BITS];
         final int from = (index & CHUNK_MASK) * words;
         long set = 0;
-        for (int i = 0; i < laterMasks.length; i++) {
-            set |= chunk[from + i] & laterMasks[i];
+        for (int i = 0; i < masks.length; i++) {
+            set |= chunk[from + i] & masks[i];
         }
         return set != 0;
-    }
-
-    /**
-     * @return whether a snapshot has the record in this format of the table.
-     */
-    final boolean isSaved(final int index, final RecordFormat in) {
-        return isSaved(index) && (in == format || hasLater(index));
     }
 
     /**
@@ -389,9 +400,9 @@ public class RecordTable {
     public void digestRecord(final int index, final StateDigest digest) {
         final long[] chunk = chunks[index >> CHUNK_BITS];
         final int from = (index & CHUNK_MASK) * words;
-        digest.add(chunk, from, stateMasks);
-        for (int i = stateMasks.length; i < digestedWords; i++) {
-            final long later = chunk[from + i] & newestMasks[i];
+        digest.add(chunk, from, firstMasks);
+        for (int i = firstMasks.length; i < stateMasks.length; i++) {
+            final long later = chunk[from + i] & stateMasks[i];
             if (later != 0) {
                 digest.add(i).add(later);
             }

@@ -34,28 +34,32 @@ final class RowLayout {
 
     private static final int MAX_WORDS = 256;
 
-    private final RecordFormat firstFormat;
-    private RecordFormat format;
+    /** How the columns that came with each feature level stand in a snapshot, by level. */
+    private final RecordFormat[] formats = new RecordFormat[FeatureLevel.NEWEST + 1];
+
+    /** The bits of state that each feature level has added, by level and word. */
+    private final long[][] addedMasks = new long[FeatureLevel.NEWEST + 1][MAX_WORDS];
+
     private final int[] used = new int[MAX_WORDS];
-    private final long[] stateMasks = new long[MAX_WORDS];
+
     private final long[] newRow = new long[MAX_WORDS];
     private int words = 1;
     private int texts;
     private boolean isDerived;
-    private long[] firstMasks;
+    private int level = FeatureLevel.FIRST;
+    private int firstWords;
 
     /**
      * @param message that has the rows in a snapshot; null: they are in none.
      */
     RowLayout(final MessageEncoderFlyweight message) {
-        firstFormat = message == null ? null : new RecordFormat(message);
-        format = firstFormat;
+        formats[level] = message == null ? null : new RecordFormat(message);
         used[0] = STATUS_BITS + Long.SIZE - GENERATION_SHIFT;
-        stateMasks[0] = -1L << GENERATION_SHIFT | (1L << STATUS_BITS) - 1;
+        addedMasks[level][0] = -1L << GENERATION_SHIFT | (1L << STATUS_BITS) - 1;
     }
 
     LongColumn word() {
-        stateMasks[words] = isDerived ? 0 : -1;
+        addedMasks[level][words] = isDerived ? 0 : -1;
         used[words] = Long.SIZE;
         return new LongColumn(words++, 0, -1);
     }
@@ -74,7 +78,7 @@ final class RowLayout {
     LongColumn[] words(final String name, final int count) {
         final LongColumn[] columns = new LongColumn[count];
         Arrays.setAll(columns, i -> word());
-        format.add(name, columns);
+        formats[level].add(name, columns);
         return columns;
     }
 
@@ -115,7 +119,7 @@ final class RowLayout {
     IntColumn[] bits(final String name, final int width, final int count) {
         final IntColumn[] columns = new IntColumn[count];
         Arrays.setAll(columns, i -> bits(width));
-        format.add(name, columns);
+        formats[level].add(name, columns);
         return columns;
     }
 
@@ -136,13 +140,13 @@ final class RowLayout {
 
     TextColumn text(final String name) {
         final TextColumn column = new TextColumn(texts++);
-        format.add(name, column);
+        formats[level].add(name, column);
         return column;
     }
 
     /** Saves a column under a further name, where two share bits as they are never both in use. */
     <C extends Column> C saved(final String name, final C column) {
-        format.add(name, column);
+        formats[level].add(name, column);
         return column;
     }
 
@@ -163,7 +167,7 @@ final class RowLayout {
         used[word] += width;
         final long mask = -1L >>> Long.SIZE - width;
         if (!isDerived) {
-            stateMasks[word] |= mask << shift;
+            addedMasks[level][word] |= mask << shift;
         }
         return new IntColumn(word, shift, mask, bias);
     }
@@ -177,15 +181,20 @@ final class RowLayout {
     }
 
     /**
-     * From here on columns that came with feature level 2: digests and snapshots of a cell below it
-     * do not have them. In a new row they are 0, or {@link RecordTable#NONE}.
+     * Begins the columns of a later feature level, which digests and snapshots of a cluster below
+     * that level leave out. In a new row they are 0, or {@link RecordTable#NONE}.
      *
-     * @param message that has them in a snapshot, for the rows in which any is set; null: none has.
+     * @param message holds them in a snapshot, for the rows in which any is set; null if all of
+     *     them are derived.
      */
-    void sinceLevel2(final MessageEncoderFlyweight message) {
-        firstMasks = stateMasks();
+    void sinceLevel(final int newLevel, final MessageEncoderFlyweight message) {
+        if (newLevel <= level) {
+            throw new IllegalStateException("level " + newLevel + " follows level " + level);
+        }
+        firstWords = firstWords();
+        level = newLevel;
         isDerived = false;
-        format = message == null ? null : new RecordFormat(message);
+        formats[level] = message == null ? null : new RecordFormat(message);
     }
 
     /**
@@ -195,18 +204,14 @@ final class RowLayout {
         return words;
     }
 
-    /**
-     * @return for each word the bits of it that are part of the state.
-     */
-    long[] stateMasks() {
-        return Arrays.copyOf(stateMasks, words);
+    /** The words that a row has at the first feature level. */
+    int firstWords() {
+        return level == FeatureLevel.FIRST ? words : firstWords;
     }
 
-    /**
-     * @return the same at feature level 1.
-     */
-    long[] firstMasks() {
-        return firstMasks == null ? stateMasks() : firstMasks;
+    /** For each word, the bits of state that this feature level has added. */
+    long[] addedMasks(final int ofLevel) {
+        return Arrays.copyOf(addedMasks[ofLevel], words);
     }
 
     /**
@@ -223,24 +228,11 @@ final class RowLayout {
         return texts;
     }
 
-    /**
-     * @return how the rows stand in a snapshot, now that all columns are declared.
-     */
-    RecordFormat format() {
-        return closed(firstFormat);
-    }
-
-    /**
-     * @return the same for the columns that came with feature level 2; null: there are none.
-     */
-    RecordFormat laterFormat() {
-        return format == firstFormat ? null : closed(format);
-    }
-
-    private static RecordFormat closed(final RecordFormat format) {
-        if (format != null) {
-            format.close();
+    /** How the columns of a feature level stand in a snapshot; null if it saves none. */
+    RecordFormat format(final int ofLevel) {
+        if (formats[ofLevel] != null) {
+            formats[ofLevel].close();
         }
-        return format;
+        return formats[ofLevel];
     }
 }

@@ -132,7 +132,7 @@ public final class SandboxTable extends RecordTable {
     public static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static {
-        ROW.sinceLevel2(new SharedSandboxesEncoder());
+        ROW.sinceLevel(2, new SharedSandboxesEncoder());
     }
 
     /** 1: it has several slots. */

@@ -443,6 +443,7 @@ public final class StateInvariants {
     private void checkLists() {
         new WaitingInvariants(state).check();
         new BookingInvariants(state).check();
+        LoadInvariants.check(state);
         for (int w = state.workerSweeps.first(CELL); w != NONE; w = state.workerSweeps.next(w)) {
             holds(
                     workers.isLive(w) && workers.get(w, WorkerTable.SWEEP) != 0,

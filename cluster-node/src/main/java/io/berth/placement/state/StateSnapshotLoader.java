@@ -4,7 +4,6 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.snapshot.SnapshotException;
 import io.berth.placement.snapshot.SnapshotLoader;
-import io.berth.schemas.snapshot.BookingCellDecoder;
 import io.berth.schemas.snapshot.CellDecoder;
 import io.berth.schemas.snapshot.DeadlinesDecoder;
 import io.berth.schemas.snapshot.FreeRecordsDecoder;
@@ -12,7 +11,6 @@ import io.berth.schemas.snapshot.LabelDecoder;
 import io.berth.schemas.snapshot.LevelDecoder;
 import io.berth.schemas.snapshot.MessageHeaderDecoder;
 import io.berth.schemas.snapshot.PolicyDecoder;
-import io.berth.schemas.snapshot.RequestSlotsDecoder;
 import io.berth.schemas.snapshot.SettingsDecoder;
 import io.berth.schemas.snapshot.SharedSlotsDecoder;
 import io.berth.schemas.snapshot.SnapshotEndDecoder;
@@ -110,12 +108,7 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
                 readRows(state.cell, state.cell.format(), buffer, offset);
                 hasCell = true;
                 break;
-            case BookingCellDecoder.TEMPLATE_ID:
-                readRows(state.cell, state.cell.laterFormat(), buffer, offset);
-                break;
-            case RequestSlotsDecoder.TEMPLATE_ID:
-                readRows(state.requestSlots, state.requestSlots.format(), buffer, offset);
-                break;
+
             case FreeRecordsDecoder.TEMPLATE_ID:
                 readFree(new FreeRecordsDecoder().wrapAndApplyHeader(buffer, offset, header));
                 break;
@@ -148,8 +141,7 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
                 break;
             default:
                 final RecordTable table = tableOf(templateId);
-                final boolean isFirst = table.format().templateId() == templateId;
-                readRows(table, isFirst ? table.format() : table.laterFormat(), buffer, offset);
+                readRows(table, table.formatOf(templateId), buffer, offset);
                 break;
         }
     }
@@ -238,6 +230,9 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
 
     private void readFree(final FreeRecordsDecoder from) {
         final RecordTable table = tableOf(from.tableTemplateId());
+        if (table == state.cell || table == state.requestSlots) {
+            throw refused("template " + from.tableTemplateId() + " has no free records");
+        }
         if (from.tableTemplateId() != freeTable) {
             freeTable = from.tableTemplateId();
             lastFree = NONE;
@@ -254,15 +249,8 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
     }
 
     private RecordTable tableOf(final int templateId) {
-        for (final RecordTable table : state.tables) {
-            if (table.format().templateId() == templateId
-                    || (table.laterFormat() != null
-                            && table.laterFormat().templateId() == templateId)) {
-                return table;
-            }
-        }
-        for (final RecordTable table : state.laterTables) {
-            if (table.format().templateId() == templateId) {
+        for (final RecordTable table : state.savedTables) {
+            if (table.formatOf(templateId) != null) {
                 return table;
             }
         }

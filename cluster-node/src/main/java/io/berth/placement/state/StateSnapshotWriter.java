@@ -15,6 +15,8 @@ import io.berth.schemas.snapshot.SnapshotEndEncoder;
 import io.berth.schemas.snapshot.SnapshotHeaderEncoder;
 import io.berth.wire.RecordFields;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -74,9 +76,14 @@ public final class StateSnapshotWriter {
         if (state.level.isAtLeast(2)) {
             writeLevel();
             List.of(state.functions, state.workers, state.clients, state.invocations, state.cell)
-                    .forEach(this::writeLater);
+                    .forEach(table -> write(table, 2));
             state.laterTables.forEach(this::write);
             writeShared();
+        }
+        for (int level = 3;
+                level <= Math.min(state.level.inForce(), FeatureLevel.NEWEST);
+                level++) {
+            writeColumnsOf(level);
         }
         writeEnd();
     }
@@ -102,8 +109,8 @@ public final class StateSnapshotWriter {
     }
 
     private void writeShared() {
-        writeLater(state.sandboxes);
-        writeLater(state.commands);
+        write(state.sandboxes, 2);
+        write(state.commands, 2);
         final SharedSlotsEncoder message = new SharedSlotsEncoder();
         for (int sandbox = 0; sandbox < state.sandboxes.highWater(); sandbox++) {
             if (state.slots.besideRow(sandbox) > 0) {
@@ -148,19 +155,23 @@ public final class StateSnapshotWriter {
     // ---- tables
 
     private void write(final RecordTable table) {
-        write(table, table.format());
+        write(table, FeatureLevel.FIRST);
     }
 
-    private void writeLater(final RecordTable table) {
-        write(table, table.laterFormat());
+    private void writeColumnsOf(final int level) {
+        final List<RecordTable> tables = new ArrayList<>(state.savedTables);
+        tables.removeIf(table -> table.format(level) == null);
+        tables.sort(Comparator.comparingInt(table -> table.format(level).templateId()));
+        tables.forEach(table -> write(table, level));
     }
 
-    private void write(final RecordTable table, final RecordFormat format) {
+    private void write(final RecordTable table, final int level) {
+        final RecordFormat format = table.format(level);
         final int most = format.rowsIn(BUFFER_BYTES - FIXED_BYTES);
         int rows = 0;
         int end = format.firstRow();
         for (int index = 0; index < table.highWater(); index++) {
-            if (table.isSaved(index, format)) {
+            if (table.isSaved(index, level)) {
                 end = format.write(table, index, buffer, end);
                 rows++;
                 if (rows == most) {

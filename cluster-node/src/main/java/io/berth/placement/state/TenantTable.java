@@ -105,7 +105,7 @@ public final class TenantTable extends RecordTable {
     public static final TextColumn NAME = ROW.text("name");
 
     static {
-        ROW.sinceLevel2(null);
+        ROW.sinceLevel(2, null);
         ROW.derived();
     }
 
@@ -117,6 +117,9 @@ public final class TenantTable extends RecordTable {
 
     /** Sum of {@link FunctionTable#ENDING} over its functions without a reservation. */
     public static final IntColumn UNRESERVED_ENDING = ROW.bits(21);
+
+    /** Its functions that hold a slot. */
+    public static final IntColumn ACTIVE_FUNCTIONS = ROW.bits(21);
 
     TenantTable() {
         super(ROW);

@@ -2,6 +2,7 @@ package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.BookingWorkersEncoder;
 import io.berth.schemas.snapshot.WorkerEncoder;
+import io.berth.schemas.snapshot.WorkerLoadsEncoder;
 import java.util.Arrays;
 
 /** Workers, their sessions, numbers, memory and lists. */
@@ -202,7 +203,7 @@ public final class WorkerTable extends RecordTable {
     public static final TextColumn ENDPOINT = ROW.text("endpoint");
 
     static {
-        ROW.sinceLevel2(new BookingWorkersEncoder());
+        ROW.sinceLevel(2, new BookingWorkersEncoder());
     }
 
     /** 1: it has sent BookingUse in this registration. */
@@ -222,6 +223,34 @@ public final class WorkerTable extends RecordTable {
 
     /** Most slots beyond the first that any of its sandboxes has had. */
     public static final IntColumn MORE_SLOTS = ROW.bits("moreSlots", 6);
+
+    static {
+        ROW.sinceLevel(3, new WorkerLoadsEncoder());
+    }
+
+    /** Millicores that other programs leave; 0 if it has reported no load. */
+    public static final IntColumn AVAILABLE_CPU = ROW.bits("availableCpu", 22);
+
+    /** Speed of one core; 0 if it is not known. */
+    public static final IntColumn SPEED = ROW.bits("speed", 16);
+
+    /** Millicores that it may use. */
+    public static final IntColumn CORES = ROW.bits("cores", 22);
+
+    /** Millicores that nothing uses. */
+    public static final IntColumn IDLE_CPU = ROW.bits("idleCpu", 22);
+
+    /** 1 if it reports a fault of its host. */
+    public static final IntColumn FAULTY = ROW.bits("faulty", 1);
+
+    /** Millicores that its starts need: its last report, adjusted for later starts. */
+    public static final LongColumn START_DEMAND = ROW.saved("startDemand", ROW.longBits(32));
+
+    /** Millicores that its bookings need: its last report, adjusted for later bookings. */
+    public static final LongColumn BOOKED_DEMAND = ROW.saved("bookedDemand", ROW.longBits(40));
+
+    /** Sum of {@link InvocationTable#CPU_CHARGE} over the invocations that are placed there. */
+    public static final LongColumn CHARGED_DEMAND = ROW.saved("chargedDemand", ROW.longBits(40));
 
     WorkerTable() {
         super(ROW);

@@ -37,7 +37,7 @@ class RowLayoutTest {
     private static final IntColumn LATER = later();
 
     private static IntColumn later() {
-        ROW.sinceLevel2(null);
+        ROW.sinceLevel(2, null);
         return ROW.index();
     }
 
@@ -117,7 +117,7 @@ class RowLayoutTest {
         final long before = digest(table);
         table.set(record, LATER, 7);
         assertEquals(before, digest(table));
-        table.digestAll();
+        table.digestUpTo(2);
         assertNotEquals(before, digest(table));
     }
 
@@ -130,13 +130,13 @@ class RowLayoutTest {
         final RecordTable before = new RecordTable(former);
         final RowLayout layout = new RowLayout(null);
         Arrays.setAll(filling, i -> layout.index());
-        layout.sinceLevel2(null);
+        layout.sinceLevel(2, null);
         final IntColumn inSpareBits = layout.bits(1);
         final LongColumn inAWordOfItsOwn = layout.word();
         final RecordTable after = new RecordTable(layout);
         for (final RecordTable table : new RecordTable[] {before, after}) {
             table.bound(1);
-            table.digestAll();
+            table.digestUpTo(2);
             table.set(table.allocate(), filling[11], 5);
         }
         final long unset = digest(before);
@@ -207,6 +207,6 @@ class RowLayoutTest {
     void shouldKeepRowsSmall() {
         assertTrue(new SandboxTable().rowBytes() <= 80);
         assertTrue(new HistogramTable().rowBytes() <= 496);
-        assertTrue(new FunctionTable().rowBytes() <= 320);
+        assertTrue(new FunctionTable().rowBytes() <= 360);
     }
 }

@@ -1,0 +1,134 @@
+package io.berth.placement;
+
+import static io.berth.placement.state.RecordTable.NONE;
+import static io.berth.wire.CpuLoad.ONE;
+
+import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.InvocationTable;
+import io.berth.placement.state.Limits;
+import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.SandboxTable;
+import io.berth.schemas.protocol.StartCause;
+
+/**
+ * Moves hot functions off overloaded or slow workers (rule 58). It starts a sandbox on a worker
+ * with a free core, for which no call waits, and it ends a booking once an idle sandbox would serve
+ * its client clearly faster. The client then asks again and gets that sandbox.
+ */
+final class Rebalancer {
+    /** A move must make calls this much faster, in thousandths, so that load does not swing. */
+    private static final int GAIN = 1_400;
+
+    /** A sandbox that was idle for less than this belongs to a hot function. */
+    static final long HOT_NS = 1_000_000_000L;
+
+    /** The time between two background starts of one function. */
+    private static final long START_PAUSE_NS = 1_000_000_000L;
+
+    /** The time after an attempt that found no worker, or had to evict first. */
+    private static final long RETRY_PAUSE_NS = 250_000_000L;
+
+    /** Surplus bookings that one message of a worker may end. */
+    private static final int MAX_SURPLUS_ENDED = 8;
+
+    private final PlacementCore core;
+    private final PlacementState state;
+    private final FunctionTable functions;
+    private final InvocationTable invocations;
+
+    private boolean hasMoved;
+    private int surplusEnded;
+
+    Rebalancer(final PlacementCore core) {
+        this.core = core;
+        this.state = core.state;
+        this.functions = state.functions;
+        this.invocations = state.invocations;
+    }
+
+    /**
+     * A worker's account of its bookings begins. At most one of them moves, as load lags behind.
+     */
+    void useBegins() {
+        hasMoved = false;
+        surplusEnded = 0;
+    }
+
+    /** The worker has run calls under this booking since its previous account. */
+    void bookingRan(final int booking, final int worker) {
+        final int function = invocations.get(booking, InvocationTable.FUNCTION);
+        if (core.loads.share(function) == 0
+                || !state.cpu.isKnown()
+                || core.bookings.isToEnd(booking)) {
+            return;
+        }
+        if (surplusEnded < MAX_SURPLUS_ENDED && core.cpuGate.isSurplus(booking, worker)) {
+            surplusEnded++;
+            core.invocations.revoke(booking);
+            return;
+        }
+        final int slowdown = core.loads.slowdown(worker, core.loads.share(function));
+        if (hasMoved || !isWorthMoving(function, slowdown, ONE)) {
+            return;
+        }
+        final int zone = invocations.get(booking, InvocationTable.ZONE);
+        final int idle = core.warm.take(function, zone);
+        if (idle != NONE
+                && isWorthMoving(function, slowdown, core.loads.slowdown(workerOf(idle)))) {
+            hasMoved = true;
+            core.invocations.revoke(booking);
+        } else {
+            startElsewhere(function, zone, slowdown);
+        }
+    }
+
+    /** A call of a hot function has got the best sandbox that there was, on this worker. */
+    void granted(final int function, final int worker, final int zone) {
+        final int share = core.loads.share(function);
+        if (share > 0 && state.cpu.isKnown()) {
+            final int slowdown = core.loads.slowdown(worker, share);
+            if (slowdown >= GAIN && isWorthMoving(function, slowdown, ONE)) {
+                startElsewhere(function, zone, slowdown);
+            }
+        }
+    }
+
+    private boolean isWorthMoving(final int function, final int from, final int to) {
+        return core.loads.callSlowdown(function, from) * ONE
+                >= core.loads.callSlowdown(function, to) * GAIN;
+    }
+
+    private void startElsewhere(final int function, final int zone, final int slowdown) {
+        if (!mayStart(function)) {
+            return;
+        }
+        functions.set(function, FunctionTable.MOVE_AT_NS, state.nowNs() + RETRY_PAUSE_NS);
+        final int worker = core.starts.choice.choose(function, zone);
+        final int there = worker == NONE ? Integer.MAX_VALUE : core.loads.slowdown(worker);
+        if (worker != NONE && core.starts.choice.hasFreeCore(worker)) {
+            if (isWorthMoving(function, slowdown, there) && !core.startFailures.isSuspect(worker)) {
+                functions.set(function, FunctionTable.MOVE_AT_NS, state.nowNs() + START_PAUSE_NS);
+                core.scaleUp.take(function);
+                core.sandboxes.start(function, worker, StartCause.REBALANCE);
+            }
+        } else if (zone > Limits.MAX_ZONE) {
+            core.eviction.evictForFreeCore(function);
+        }
+    }
+
+    /** A background start never takes anything from a call that waits. */
+    private boolean mayStart(final int function) {
+        return state.nowNs() >= functions.get(function, FunctionTable.MOVE_AT_NS)
+                && functions.get(function, FunctionTable.STARTING)
+                                + functions.get(function, FunctionTable.EVICTIONS)
+                                + functions.get(function, FunctionTable.DELETED)
+                        == 0
+                && !core.capacity.isContended()
+                && !core.startFailures.isBackingOff(function)
+                && core.scaleUp.untilNextNs(function) == 0;
+    }
+
+    private int workerOf(final int sandbox) {
+        return state.sandboxes.get(sandbox, SandboxTable.WORKER);
+    }
+}
