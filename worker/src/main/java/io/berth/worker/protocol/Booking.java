@@ -39,6 +39,12 @@ final class Booking extends Timed {
     int runs;
     long busyNs;
 
+    /** Time for which its ended runs have occupied the slot, with their handovers. */
+    long occupiedNs;
+
+    /** The occupied time at the end of the previous round of samples. */
+    long occupiedAtRoundNs;
+
     /** Its place in the list of those that are not over. */
     int openIndex;
 

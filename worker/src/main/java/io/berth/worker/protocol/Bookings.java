@@ -5,6 +5,7 @@ import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.BookingMark;
+import io.berth.wire.CpuLoad;
 import java.util.ArrayList;
 
 /**
@@ -30,7 +31,9 @@ final class Bookings {
     private final UseSender use;
 
     /** Those that have begun a run and have not had their last word. */
-    private final ArrayList<Booking> open = new ArrayList<>();
+    private final ArrayList<Booking> open;
+
+    private final LoadTracker load;
 
     private final DeadlineList recalls = new DeadlineList();
     private long lookedNs;
@@ -39,11 +42,14 @@ final class Bookings {
             final Registration registration,
             final EventSender events,
             final HeldSandboxes table,
-            final UseSender use) {
+            final UseSender use,
+            final LoadTracker load) {
         this.registration = registration;
         this.events = events;
         this.table = table;
         this.use = use;
+        this.load = load;
+        this.open = load.bookings;
     }
 
     /** A new leader may not have heard of any. */
@@ -73,6 +79,9 @@ final class Bookings {
         booking.placement.remember(run);
         booking.state = Booking.State.OPEN;
         booking.firstRunNs = nowNs;
+        booking.occupiedNs = 0;
+        booking.occupiedAtRoundNs = 0;
+        load.bookingChanged(booking);
         booking.longestNs = BookingMark.durationNs(run.payloadLength());
         lookedNs = open.isEmpty() ? nowNs : lookedNs; // the clock may count from anywhere
         booking.openIndex = open.size();
@@ -91,6 +100,7 @@ final class Bookings {
         booking.idleSinceNs = nowNs;
         registration.counts.bookingsRunning--;
         registration.counts.bookedRuns++;
+        booking.occupiedNs += ranNs + CpuLoad.HANDOVER_NS;
         use.ended(booking, end, ranNs);
         if (booking.state != Booking.State.OPEN) {
             lastWord(
@@ -123,6 +133,7 @@ final class Bookings {
             last.openIndex = booking.openIndex;
         }
         registration.counts.bookingsHeld--;
+        load.bookingChanged(booking);
         registration.wantsLeader &= !open.isEmpty();
         event(kind, booking.slot, booking.token, booking.lastRun);
     }

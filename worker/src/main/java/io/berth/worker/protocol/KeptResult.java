@@ -14,6 +14,8 @@ final class KeptResult {
     int requestSlot;
     long durationNs;
     RunEnd end;
+    int callerVersion;
+    int cpuShare;
 
     /** The result, or the text of a function error; at most 65,536 bytes. */
     byte[] body = EMPTY;

@@ -1,7 +1,6 @@
 package io.berth.worker.protocol;
 
 import io.berth.schemas.protocol.MessageHeaderEncoder;
-import io.berth.schemas.protocol.WorkerPulseEncoder;
 import io.berth.schemas.protocol.WorkerWelcomeDecoder;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -21,7 +20,6 @@ final class Registration {
     final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
 
     final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final WorkerPulseEncoder pulse = new WorkerPulseEncoder();
 
     AttemptGate gate = AttemptGate.OPEN;
     RegistrationState state = RegistrationState.DISCONNECTED;
@@ -85,20 +83,6 @@ final class Registration {
         return lease.wantsPulse(nowNs)
                 || (confirmDue && nowNs - confirmDueNs >= 0)
                 || (wantsLeader && !lease.hasSentWithin(nowNs, settings.resendNs()));
-    }
-
-    boolean sendPulse(final long nowNs, final long lastEventSent) {
-        pulse.wrapAndApplyHeader(buffer, 0, header)
-                .workerId(workerId)
-                .registrationEpoch(registrationEpoch)
-                .lastCommandApplied(lastCommandApplied)
-                .lastEventSent(lastEventSent)
-                .pulseNumber(lease.nextNumber());
-        final boolean sent = send(pulse.encodedLength());
-        if (sent) {
-            numberedSent(nowNs, 0);
-        }
-        return sent;
     }
 
     void commandTaken(final long nowNs) {

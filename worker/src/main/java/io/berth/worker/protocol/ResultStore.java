@@ -5,7 +5,9 @@ import io.berth.schemas.payload.MessageHeaderEncoder;
 import io.berth.schemas.payload.ResultEncoder;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.wire.Crc32c;
+import io.berth.wire.Downgrade;
 import io.berth.wire.ResultAttributes;
+import io.berth.wire.StructureCheck;
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 import org.agrona.ExpandableArrayBuffer;
@@ -24,6 +26,8 @@ final class ResultStore {
 
     final Deliveries deliveries;
     private final Registration registration;
+    private final LoadTracker load;
+    private final Downgrade downgrade = new Downgrade(StructureCheck.payload());
     private final Long2ObjectHashMap<KeptResult> byToken = new Long2ObjectHashMap<>();
     private final ArrayDeque<KeptResult> waiting = new ArrayDeque<>();
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
@@ -41,7 +45,9 @@ final class ResultStore {
     ResultStore(
             final Registration registration,
             final SandboxRuntime runtime,
-            final LongSupplier random) {
+            final LongSupplier random,
+            final LoadTracker load) {
+        this.load = load;
         this.registration = registration;
         deliveries = new Deliveries(registration, runtime, this, random);
     }
@@ -73,6 +79,8 @@ final class ResultStore {
         result.requestSlot = slot.requestSlot;
         result.durationNs = nowNs - slot.begunNs;
         result.end = end;
+        result.callerVersion = slot.callerVersion;
+        result.cpuShare = slot.sandbox.use.share;
         result.body = body;
         result.attributes = attributesOf(slot, end);
         result.transferLength = 0;
@@ -135,14 +143,18 @@ final class ResultStore {
                 .checksum(crc.compute(result.body))
                 .requestSlot(result.requestSlot)
                 .end(result.end)
+                .cpuShare(result.cpuShare)
+                .availableCpu(load.available)
+                .cpuDemand(Math.min(load.demand(), Integer.MAX_VALUE))
                 .putBody(result.body, 0, result.body.length);
+        final int length = downgrade.to(result.callerVersion, buffer, message.limit());
         final ResultAttributes attributes = result.attributes;
         if (attributes == ResultAttributes.NONE && result.transferLength == 0) {
-            return registration.output.sendToCaller(result.replyTo, buffer, message.limit());
+            return registration.output.sendToCaller(result.replyTo, buffer, length);
         }
         close.wrapAndApplyHeader(closeBuffer, 0, header)
                 .transferLength(result.transferLength)
-                .putResult(buffer, 0, message.limit())
+                .putResult(buffer, 0, length)
                 .contentType(attributes.contentType())
                 .errorType(attributes.errorType())
                 .putLogTail(attributes.logTail(), 0, attributes.logTail().length);

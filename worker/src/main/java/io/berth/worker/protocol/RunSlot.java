@@ -37,6 +37,10 @@ final class RunSlot extends Timed {
     int requestSlot;
     long replyTo;
     long begunNs;
+
+    /** The schema version in the header of the Run, which is the newest that its sender reads. */
+    int callerVersion;
+
     Cause cause = Cause.NONE;
     boolean stuck;
 

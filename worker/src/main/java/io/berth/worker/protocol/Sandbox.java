@@ -32,6 +32,14 @@ final class Sandbox extends Timed {
 
     int listIndexInTable;
 
+    FunctionUse use;
+
+    /** Millicores that its start needs; 0 once it has started. */
+    int startDemand;
+
+    /** Time that its start has computed or waited for a CPU in this round of samples. */
+    long sampledStartNs;
+
     Sandbox(final StartSandboxDecoder command, final long nowNs) {
         id = command.sandboxId();
         functionId = command.functionId();

@@ -22,6 +22,7 @@ final class SandboxSupervisor {
     private final ResultStore results;
     private final HeldSandboxes table;
     private final Bookings bookings;
+    private final LoadTracker load;
     private final DeadlineList deadlines = new DeadlineList();
     private int runningCount;
     private int stuckRuns;
@@ -33,7 +34,9 @@ final class SandboxSupervisor {
             final EventSender events,
             final ResultStore results,
             final HeldSandboxes table,
-            final Bookings bookings) {
+            final Bookings bookings,
+            final LoadTracker load) {
+        this.load = load;
         this.registration = registration;
         this.runtime = runtime;
         this.events = events;
@@ -86,7 +89,9 @@ final class SandboxSupervisor {
             event(WorkerEventKind.START_FAILED, sandboxId, 0, 0, 0);
             return;
         }
-        table.add(new Sandbox(command, nowNs));
+        final Sandbox sandbox = new Sandbox(command, nowNs);
+        table.add(sandbox);
+        load.added(sandbox, kind);
         runtime.startSandbox(command);
     }
 
@@ -149,6 +154,8 @@ final class SandboxSupervisor {
         slot.begunNs = nowNs;
         slot.cause = RunSlot.Cause.NONE;
         slot.answered = false;
+        slot.callerVersion = run.actingVersion();
+        load.began(nowNs, slot.sandbox.use);
         slot.sandbox.running++;
         runningCount++;
         registration.counts.begun++;
@@ -200,6 +207,7 @@ final class SandboxSupervisor {
 
     private void end(
             final long nowNs, final RunSlot slot, final boolean returned, final byte[] result) {
+        load.ended(nowNs, slot);
         final RunEnd end = endOf(slot.cause, returned);
         if (slot.answered) {
             registration.observer.onEnded(
@@ -340,6 +348,7 @@ final class SandboxSupervisor {
             return;
         }
         sandbox.ready = true;
+        load.started(sandbox);
         registration.counts.sandboxesStarted++;
         registration.observer.onSandboxStarted(
                 sandboxId, sandbox.functionId, sandbox.functionVersion);
@@ -353,6 +362,7 @@ final class SandboxSupervisor {
             return;
         }
         table.remove(sandbox);
+        load.removed(sandbox);
         registration.counts.startsFailed++;
         event(WorkerEventKind.START_FAILED, sandboxId, 0, 0, nowNs - sandbox.commandedNs);
     }
@@ -376,6 +386,7 @@ final class SandboxSupervisor {
         }
         deadlines.clear(sandbox);
         table.remove(sandbox);
+        load.removed(sandbox);
         if (sandbox.ready) {
             registration.counts.sandboxesGone++;
             registration.observer.onSandboxStopped(

@@ -45,6 +45,8 @@ public final class WorkerProtocol implements SandboxListener {
     private static final long QUIET_POLL_NS = 100_000_000L;
 
     private final HeldSandboxes table = new HeldSandboxes();
+    private final LoadTracker load = new LoadTracker(table);
+    private final PulseSender pulses;
     private final UseSender use;
     private final Bookings bookings;
     private final SandboxSupervisor supervisor;
@@ -58,18 +60,13 @@ public final class WorkerProtocol implements SandboxListener {
 
     private final Resync resync;
     private final CommandFilter filter;
+    private final CommandReader commands;
     private boolean connected;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final WorkerWelcomeDecoder welcome = new WorkerWelcomeDecoder();
     private final HelloRejectedDecoder helloRejected = new HelloRejectedDecoder();
     private final WorkerAckDecoder ack = new WorkerAckDecoder();
-    private final StartSandboxDecoder start = new StartSandboxDecoder();
-    private final StopSandboxDecoder stop = new StopSandboxDecoder();
-    private final RevokeTokenDecoder revoke = new RevokeTokenDecoder();
-    private final CancelRunDecoder cancel = new CancelRunDecoder();
-    private final RecallBookingDecoder recall = new RecallBookingDecoder();
-    private final KeepBookingDecoder keep = new KeepBookingDecoder();
     private final WorkerUnknownDecoder unknown = new WorkerUnknownDecoder();
     private final LongLeaseDecoder longLease = new LongLeaseDecoder();
 
@@ -99,10 +96,13 @@ public final class WorkerProtocol implements SandboxListener {
         this.random = random;
         registration = new Registration(settings, output, observer);
         events = new EventSender(registration);
-        results = new ResultStore(registration, runtime, random);
+        results = new ResultStore(registration, runtime, random, load);
         use = new UseSender(registration);
-        bookings = new Bookings(registration, events, table, use);
-        supervisor = new SandboxSupervisor(registration, runtime, events, results, table, bookings);
+        pulses = new PulseSender(registration, load, use);
+        bookings = new Bookings(registration, events, table, use, load);
+        supervisor =
+                new SandboxSupervisor(
+                        registration, runtime, events, results, table, bookings, load);
         admission =
                 new RunAdmission(
                         registration,
@@ -118,6 +118,7 @@ public final class WorkerProtocol implements SandboxListener {
         reports = new ReportSender(registration, events, table);
         resync = new Resync(registration, events, bookings);
         filter = new CommandFilter(registration, resync);
+        commands = new CommandReader(supervisor, admission.arrivals, bookings);
         registrar = new Registrar(registration, events, random);
         drain = new DrainPlan(registration, events, results, table, supervisor);
         newIncarnation();
@@ -161,46 +162,14 @@ public final class WorkerProtocol implements SandboxListener {
                     onAck(nowNs, ack.wrapAndApplyHeader(buffer, offset, header));
                 }
             }
-            case StartSandboxDecoder.TEMPLATE_ID -> {
+            case StartSandboxDecoder.TEMPLATE_ID,
+                    StopSandboxDecoder.TEMPLATE_ID,
+                    RevokeTokenDecoder.TEMPLATE_ID,
+                    CancelRunDecoder.TEMPLATE_ID,
+                    RecallBookingDecoder.TEMPLATE_ID,
+                    KeepBookingDecoder.TEMPLATE_ID -> {
                 if (filter.isNextCommand(nowNs, buffer, offset)) {
-                    supervisor.start(nowNs, start.wrapAndApplyHeader(buffer, offset, header));
-                }
-            }
-            case StopSandboxDecoder.TEMPLATE_ID -> {
-                if (filter.isNextCommand(nowNs, buffer, offset)) {
-                    stop.wrapAndApplyHeader(buffer, offset, header);
-                    supervisor.stop(nowNs, stop.sandboxId());
-                }
-            }
-            case RevokeTokenDecoder.TEMPLATE_ID -> {
-                if (filter.isNextCommand(nowNs, buffer, offset)) {
-                    revoke.wrapAndApplyHeader(buffer, offset, header);
-                    admission.arrivals.revoke(
-                            revoke.sandboxId(), revoke.sandboxSlot(), revoke.token());
-                }
-            }
-            case CancelRunDecoder.TEMPLATE_ID -> {
-                if (filter.isNextCommand(nowNs, buffer, offset)) {
-                    cancel.wrapAndApplyHeader(buffer, offset, header);
-                    supervisor.cancel(
-                            nowNs, cancel.sandboxId(), cancel.sandboxSlot(), cancel.token());
-                }
-            }
-            case RecallBookingDecoder.TEMPLATE_ID -> {
-                if (filter.isNextCommand(nowNs, buffer, offset)) {
-                    recall.wrapAndApplyHeader(buffer, offset, header);
-                    bookings.recall(
-                            nowNs,
-                            recall.sandboxId(),
-                            recall.sandboxSlot(),
-                            recall.token(),
-                            recall.turnNs());
-                }
-            }
-            case KeepBookingDecoder.TEMPLATE_ID -> {
-                if (filter.isNextCommand(nowNs, buffer, offset)) {
-                    keep.wrapAndApplyHeader(buffer, offset, header);
-                    bookings.keep(keep.sandboxId(), keep.sandboxSlot(), keep.token());
+                    commands.apply(nowNs, buffer, offset);
                 }
             }
             case ReportRequestDecoder.TEMPLATE_ID -> {
@@ -244,6 +213,7 @@ public final class WorkerProtocol implements SandboxListener {
         reports.registered(nowNs, message.resumed() == BooleanType.TRUE);
         resync.registered(nowNs, lastCommandIssued > registration.lastCommandApplied);
         bookings.tellAll();
+        pulses.registered();
     }
 
     private void onHelloRejected(final long nowNs, final HelloRejectedDecoder message) {
@@ -284,6 +254,7 @@ public final class WorkerProtocol implements SandboxListener {
                 pulseNumber,
                 registration.lease.lastEventIn(pulseNumber));
         resync.answered(pulseNumber);
+        pulses.acknowledged(message);
     }
 
     private void onLongLease(final long nowNs, final DirectBuffer buffer, final int offset) {
@@ -373,6 +344,11 @@ public final class WorkerProtocol implements SandboxListener {
     }
 
     // ---- from the process
+
+    /** Takes the measurements of this worker's CPUs. */
+    public LoadListener load() {
+        return load;
+    }
 
     /** To be called before the first message. */
     public void admitBy(final AttemptGate gate) {
@@ -536,11 +512,7 @@ public final class WorkerProtocol implements SandboxListener {
         if (!reports.isSending()) {
             work += events.poll(nowNs) + use.poll(nowNs);
         }
-        work += reports.poll(nowNs);
-        if (registration.isPulseDue(nowNs) && registration.sendPulse(nowNs, events.lastAdded())) {
-            work++;
-        }
-        return work;
+        return work + reports.poll(nowNs) + pulses.poll(nowNs, events.lastAdded());
     }
 
     private void replaceSession() {

@@ -27,6 +27,9 @@ import org.agrona.MutableDirectBuffer;
 
 /** Encodes what a balancer and callers say, and hands it to a worker. */
 public final class Peers {
+    /** The feature level that acknowledgements name. */
+    int featureLevel = 3;
+
     private final WorkerProtocol worker;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -154,7 +157,8 @@ public final class Peers {
                 .workerId(workerId)
                 .registrationEpoch(registrationEpoch)
                 .lastEventApplied(lastEventApplied)
-                .pulseNumber(pulseNumber);
+                .pulseNumber(pulseNumber)
+                .featureLevel(featureLevel);
         worker.onBalancerMessage(nowNs, buffer, 0);
     }
 

@@ -1,0 +1,236 @@
+package io.berth.worker.protocol;
+
+import static io.berth.wire.CpuLoad.ONE;
+
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.CpuLoad;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Turns the samples of the CPU meter, and the runs that the protocol has seen, into the load of
+ * this worker (rule 55). Amounts of CPU are in millicores.
+ */
+final class LoadTracker implements LoadListener {
+    /** A start that has not been sampled yet is assumed to compute for this long. */
+    private static final long UNSAMPLED_START_NS = 250_000_000L;
+
+    private record Key(long functionId, int version) {}
+
+    /** What the worker may use; 0 until the first round of samples. */
+    int cores;
+
+    int available;
+    int idle;
+    int speed;
+    boolean isFaulty;
+
+    /** What runs under bookings needed in the last round. */
+    long bookedDemand;
+
+    /** Rounds of samples so far. */
+    long rounds;
+
+    /** Whether anything ran or started in the last round. */
+    boolean isActive;
+
+    /** Whether a booking has begun or ended, for which the balancer holds only an estimate. */
+    boolean haveBookingsChanged;
+
+    /** Functions that have run since the previous round, or that are still to be reported. */
+    final ArrayList<FunctionUse> active = new ArrayList<>();
+
+    /** The open bookings, which {@link Bookings} keeps here. */
+    final ArrayList<Booking> bookings = new ArrayList<>();
+
+    private final HeldSandboxes table;
+    private final Map<Key, FunctionUse> functions = new HashMap<>();
+    private final ArrayList<Sandbox> starting = new ArrayList<>();
+
+    private long runningDemand;
+    private long startDemand;
+    private long roundNs;
+
+    LoadTracker(final HeldSandboxes table) {
+        this.table = table;
+    }
+
+    /** What the calls and starts on this worker need now. */
+    long demand() {
+        return runningDemand + startDemand;
+    }
+
+    long startDemand() {
+        return startDemand;
+    }
+
+    boolean hasStarts() {
+        return !starting.isEmpty();
+    }
+
+    /**
+     * The load was reported, with the first unreported functions. These move to the end of the
+     * list, so that the others have their turn.
+     */
+    void reported(final int mostFunctions) {
+        haveBookingsChanged = false;
+        int end = active.size();
+        for (int i = 0, named = 0; i < end && named < mostFunctions; ) {
+            if (active.get(i).isUnreported) {
+                active.get(i).reported();
+                active.add(active.remove(i));
+                named++;
+                end--;
+            } else {
+                i++;
+            }
+        }
+    }
+
+    // ---- what the protocol sees
+
+    void added(final Sandbox sandbox, final SandboxKind kind) {
+        sandbox.use =
+                functions.computeIfAbsent(
+                        new Key(sandbox.functionId, sandbox.functionVersion),
+                        key -> new FunctionUse(key.functionId, key.version));
+        sandbox.use.sandboxes++;
+        if (kind != SandboxKind.SYNTHETIC) {
+            starting.add(sandbox);
+            setStartDemand(sandbox, ONE);
+        }
+    }
+
+    void started(final Sandbox sandbox) {
+        setStartDemand(sandbox, 0);
+        starting.remove(sandbox);
+    }
+
+    void removed(final Sandbox sandbox) {
+        started(sandbox);
+        if (--sandbox.use.sandboxes == 0) {
+            functions.remove(new Key(sandbox.functionId, sandbox.functionVersion));
+        }
+    }
+
+    void began(final long nowNs, final FunctionUse use) {
+        use.began(nowNs);
+        runningDemand += use.share;
+        if (!use.isActive) {
+            use.isActive = true;
+            active.add(use);
+        }
+    }
+
+    void ended(final long nowNs, final RunSlot slot) {
+        slot.sandbox.use.ended(nowNs, slot.begunNs);
+        runningDemand -= slot.sandbox.use.share;
+    }
+
+    void bookingChanged(final Booking booking) {
+        haveBookingsChanged |= booking.slot.sandbox.use.share > 0;
+    }
+
+    private void setStartDemand(final Sandbox sandbox, final int demand) {
+        startDemand += demand - sandbox.startDemand;
+        sandbox.startDemand = demand;
+    }
+
+    // ---- what the meter sees
+
+    @Override
+    public void onSandboxCpu(
+            final long sandboxId, final long cpuNs, final long waitNs, final boolean isStart) {
+        final Sandbox sandbox = table.find(sandboxId);
+        if (sandbox == null) {
+            return;
+        }
+        if (isStart) {
+            sandbox.sampledStartNs += cpuNs + waitNs;
+        } else {
+            sandbox.use.sampled(cpuNs, waitNs);
+        }
+    }
+
+    @Override
+    public void onHostCpu(
+            final long nowNs,
+            final int newCores,
+            final int newAvailable,
+            final int newIdle,
+            final int newSpeed) {
+        cores = Math.max(CpuLoad.MIN_AVAILABLE, newCores);
+        available = Math.max(CpuLoad.MIN_AVAILABLE, newAvailable);
+        idle = newIdle;
+        speed = newSpeed;
+        if (rounds++ == 0) {
+            roundNs = nowNs;
+        }
+        isActive = hasStarts();
+        measureFunctions(nowNs);
+        measureStarts(nowNs);
+        measureBookings(nowNs);
+        roundNs = nowNs;
+    }
+
+    @Override
+    public void onHostFault(final boolean newIsFaulty) {
+        isFaulty = newIsFaulty;
+    }
+
+    private void measureFunctions(final long nowNs) {
+        runningDemand = 0;
+        int kept = 0;
+        for (int i = 0, size = active.size(); i < size; i++) {
+            final FunctionUse use = active.get(i);
+            final boolean hasRun = use.endRound(nowNs);
+            isActive |= hasRun && use.callRunNs > 0;
+            runningDemand += (long) use.running * use.share;
+            use.isActive = hasRun || use.isUnreported && use.sandboxes > 0;
+            if (use.isActive) {
+                active.set(kept++, use);
+            }
+        }
+        while (active.size() > kept) {
+            active.remove(active.size() - 1);
+        }
+    }
+
+    private void measureStarts(final long nowNs) {
+        for (int i = 0, size = starting.size(); i < size; i++) {
+            final Sandbox sandbox = starting.get(i);
+            if (nowNs - sandbox.commandedNs >= UNSAMPLED_START_NS) {
+                setStartDemand(
+                        sandbox, fraction(sandbox.sampledStartNs, nowNs, sandbox.commandedNs));
+            }
+            sandbox.sampledStartNs = 0;
+        }
+    }
+
+    private void measureBookings(final long nowNs) {
+        bookedDemand = 0;
+        for (int i = 0, size = bookings.size(); i < size; i++) {
+            final Booking booking = bookings.get(i);
+            final long occupiedNs =
+                    booking.occupiedNs + (booking.isRunning() ? nowNs - booking.slot.begunNs : 0);
+            bookedDemand +=
+                    (long) booking.slot.sandbox.use.share
+                            * fraction(
+                                    occupiedNs - booking.occupiedAtRoundNs,
+                                    nowNs,
+                                    booking.firstRunNs)
+                            / ONE;
+            booking.occupiedAtRoundNs = occupiedNs;
+        }
+    }
+
+    /**
+     * The thousandths that a duration takes of this round, or of the part of it since {@code
+     * sinceNs}.
+     */
+    private int fraction(final long durationNs, final long nowNs, final long sinceNs) {
+        final long spanNs = Math.min(nowNs - roundNs, nowNs - sinceNs);
+        return durationNs >= spanNs ? ONE : (int) (durationNs * ONE / spanNs);
+    }
+}
