@@ -49,6 +49,9 @@ final class AdminAnswers {
     /** By function id, until the page that they come before. */
     private final Map<Long, String> problems = new HashMap<>();
 
+    /** The feature level of the cluster, as the last status has it. */
+    int featureLevel;
+
     /** Comes before the status that it belongs to. */
     private SessionUse sessions;
 
@@ -228,6 +231,11 @@ final class AdminAnswers {
     }
 
     private CellStatus status(final StatusReplyDecoder status) {
+        if (status.actingVersion() >= StatusReplyDecoder.featureLevelSinceVersion()) {
+            featureLevel = status.featureLevel();
+        } else {
+            featureLevel = prefaces.cell == null ? 1 : 2;
+        }
         return RecordFields.read(
                 CellStatus.class,
                 status,

@@ -172,9 +172,15 @@ public final class AdminClient implements AutoCloseable {
                 "set calls per sandbox", message.perSandbox(calls).tenant(tenant).name(name));
     }
 
+    /** The feature level in force, which decides what the cluster supports. */
+    public int featureLevel() {
+        status();
+        return questions.answers.featureLevel;
+    }
+
     /** Whether the cell has feature level 2. Below, it answers no question about bookings. */
     public boolean knowsBookings() {
-        return status().bookings() != null;
+        return featureLevel() >= 2;
     }
 
     /** What the leader remembers of calls. */

@@ -57,7 +57,7 @@ final class BookedRuns {
     }
 
     private boolean begin(final long nowNs, final Line line, final Call call) {
-        final RequestSlot slot = line.lastUsed();
+        final RequestSlot slot = line.bestIdle();
         if (slot == null || nowNs >= call.beginByNs || !line.isForBooking(call)) {
             return false;
         }
@@ -150,6 +150,7 @@ final class BookedRuns {
         call.outcome.attempts++;
         call.outcome.onPlaced(nowNs, slot);
         core.named(call, placement.invocationId);
+        slot.load.runSent(slot.line.cpuShare);
         core.alarm.at(call.deadlineAtNs);
         sender.sendRun(nowNs, slot);
     }
@@ -191,7 +192,7 @@ final class BookedRuns {
             slot.logDelayNs = core.settings.resendNs();
             slot.leaveToAny(nowNs + UNUSED_NS);
             core.alarm.at(slot.call.deadlineAtNs);
-            line.startAsking(slot, call.request.priority());
+            line.startAsking(slot, call);
             sender.armResync(nowNs, slot);
         } else {
             sender.free(slot, true);
@@ -212,9 +213,9 @@ final class BookedRuns {
     boolean hold(final long nowNs, final Call call) {
         if (call.line == null
                 || nowNs >= call.beginByNs
-                || !call.line.isCovered(nowNs)
-                || call.line.isUrgent(call)
-                || !call.request.mayWait()
+                || !call.line.coverOf(call).isCovered(nowNs)
+                || call.line.coverOf(call).isUrgent(call.request.priority())
+                || !(call.request.mayWait() || core.session.countsHeldCalls())
                 || !call.line.isForBooking(call)
                 || core.calls.waiting() > core.settings.maxQueuedCalls()) {
             return false;
@@ -226,7 +227,7 @@ final class BookedRuns {
 
     /** The call waits here: has the request on which it relies gone without a word? */
     void pollHeld(final long nowNs, final Call call) {
-        if (call.line.isCovered(nowNs)) {
+        if (call.line.coverOf(call).isCovered(nowNs)) {
             core.alarm.at(nowNs + UNUSED_NS);
         } else {
             core.calls.move(call, Call.State.QUEUED);
@@ -261,7 +262,7 @@ final class BookedRuns {
             slot.call.deadlineAtNs = slot.line.bookedNs + AT_LIMIT_NS; // recalls are under way
             core.alarm.at(slot.call.deadlineAtNs);
         } else if (slot.isAsking
-                && slot.line.isOfUse(nowNs - UNUSED_NS, slot.phase != Phase.SENT)) {
+                && slot.cover.isOfUse(nowNs - UNUSED_NS, slot.phase != Phase.SENT)) {
             slot.call.deadlineAtNs = nowNs + UNUSED_NS;
             core.alarm.at(slot.call.deadlineAtNs);
         } else {

@@ -1,5 +1,6 @@
 package io.berth.client.protocol;
 
+import io.berth.wire.CpuLoad;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -12,9 +13,16 @@ final class BookingPool {
 
     private static final int PRIORITIES = 3;
 
+    /** Idle bookings that are compared by the load of their workers. */
+    private static final int MAX_COMPARED = 16;
+
+    /** Workers whose load is remembered; beyond that, the record starts again. */
+    private static final int MAX_WORKERS = 16_384;
+
     private final boolean isOn;
     private final int mostFunctions;
     private final Long2ObjectHashMap<Line> lines = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<WorkerLoad> loads = new Long2ObjectHashMap<>();
     private int idle;
 
     BookingPool(final ClientSettings settings) {
@@ -47,6 +55,19 @@ final class BookingPool {
         return line;
     }
 
+    /** The record of a worker's load, which all bookings on that worker share. */
+    WorkerLoad loadOf(final long workerId) {
+        WorkerLoad load = loads.get(workerId);
+        if (load == null) {
+            if (loads.size() >= MAX_WORKERS) {
+                loads.clear();
+            }
+            load = new WorkerLoad();
+            loads.put(workerId, load);
+        }
+        return load;
+    }
+
     /** The cell takes no longer payloads than this, whatever it took before. */
     void limitPayloads(final long length) {
         for (final Line line : lines.values()) {
@@ -71,18 +92,11 @@ final class BookingPool {
 
         private final Call[] first = new Call[PRIORITIES];
         private final Call[] last = new Call[PRIORITIES];
-        private int waiting;
-        private int held;
-        private int asking;
+        private final RequestCover patient = new RequestCover(true);
+        private final RequestCover impatient = new RequestCover(false);
 
-        /** The least urgent of the open requests. */
-        private int askedPriority;
-
-        /** When there was last no request more than calls. */
-        private long neededNs = Long.MIN_VALUE;
-
-        /** Requests wait for long: for a limit, or for room on the workers. */
-        private boolean isFull;
+        /** Millicores that one call needs, as last reported. */
+        int cpuShare;
 
         /** When it last got a booking. */
         long bookedNs = Long.MIN_VALUE;
@@ -99,7 +113,8 @@ final class BookingPool {
         }
 
         private boolean isInUse(final long nowNs) {
-            return waiting > 0
+            return patient.hasWaiting()
+                    || impatient.hasWaiting()
                     || lastUsed != null
                     || calledNs != Alarm.NEVER && nowNs - calledNs < BookedRuns.UNUSED_NS;
         }
@@ -142,7 +157,7 @@ final class BookingPool {
 
         private void enter(final Call call) {
             call.line = this;
-            waiting++;
+            coverOf(call).waitingChanged(1);
         }
 
         /** The balancer has placed or queued a request for a payload of this length. */
@@ -174,9 +189,9 @@ final class BookingPool {
             call.ahead = null;
             call.behind = null;
             call.line = null;
-            waiting--;
+            coverOf(call).waitingChanged(-1);
             if (call.state == Call.State.HELD) {
-                held--;
+                coverOf(call).heldChanged(-1);
             }
         }
 
@@ -184,8 +199,8 @@ final class BookingPool {
         void onMove(final Call call, final Call.State to) {
             switch (to) {
                 case FREE, RESOLVING, BACKOFF -> remove(call);
-                case HELD -> held++;
-                default -> held -= call.state == Call.State.HELD ? 1 : 0;
+                case HELD -> coverOf(call).heldChanged(1);
+                default -> coverOf(call).heldChanged(call.state == Call.State.HELD ? -1 : 0);
             }
         }
 
@@ -213,11 +228,16 @@ final class BookingPool {
             return isHot && lastUsed == null;
         }
 
-        void startAsking(final RequestSlot slot, final int priority) {
-            askedPriority = asking == 0 ? priority : Math.max(askedPriority, priority);
+        RequestCover coverOf(final Call call) {
+            return call.request.mayWait() ? patient : impatient;
+        }
+
+        /** The request in the slot, made for this call, may bring a booking. */
+        void startAsking(final RequestSlot slot, final Call call) {
             slot.line = this;
             slot.isAsking = true;
-            asking++;
+            slot.cover = coverOf(call);
+            slot.cover.requestOpened(call.request.priority());
         }
 
         /**
@@ -230,70 +250,24 @@ final class BookingPool {
                 return null;
             }
             slot.isAsking = false;
-            asking--;
-            isFull &= asking > 0 || held > 0;
-            return asking < needed() ? firstHeld() : null;
-        }
-
-        private int needed() {
-            return isFull ? 1 : waiting;
+            return slot.cover.requestClosed() ? firstHeld(slot.cover) : null;
         }
 
         /**
-         * A request was placed at once.
-         *
-         * @return whether it is news that there is room.
+         * @return the call of this kind that waits first without a request; null: none.
          */
-        boolean hasRoom() {
-            final boolean wasFull = isFull;
-            isFull = false;
-            return wasFull;
-        }
-
-        /**
-         * @return the call that waits first without a request; null: none.
-         */
-        Call firstHeld() {
-            if (held == 0) {
+        Call firstHeld(final RequestCover cover) {
+            if (!cover.hasHeld()) {
                 return null;
             }
             for (final Call head : first) {
                 for (Call call = head; call != null; call = call.behind) {
-                    if (call.state == Call.State.HELD) {
+                    if (call.state == Call.State.HELD && coverOf(call) == cover) {
                         return call;
                     }
                 }
             }
             return null;
-        }
-
-        /**
-         * @return whether the balancer may serve an open request later than one of the call's own.
-         */
-        boolean isUrgent(final Call call) {
-            return call.request.priority() < askedPriority;
-        }
-
-        /**
-         * @return whether no call that waits needs another request.
-         */
-        boolean isCovered(final long nowNs) {
-            if (asking <= waiting) {
-                neededNs = nowNs;
-            }
-            return asking >= needed();
-        }
-
-        /**
-         * A request has no placement, and no call, since then.
-         *
-         * @param isQueued whether the balancer has said that it waits.
-         * @return whether it is of use.
-         */
-        boolean isOfUse(final long sinceNs, final boolean isQueued) {
-            final boolean wereAllNeeded = asking <= waiting || neededNs > sinceNs;
-            isFull |= wereAllNeeded && isQueued;
-            return wereAllNeeded && asking <= Math.max(1, needed());
         }
 
         // ---- idle bookings
@@ -306,10 +280,23 @@ final class BookingPool {
         }
 
         /**
-         * @return the booking that was used last, null: none is idle.
+         * The idle booking that was used last if its worker has a free core, else the one on the
+         * least loaded worker (rule 56); null if none is idle.
          */
-        RequestSlot lastUsed() {
-            return lastUsed;
+        RequestSlot bestIdle() {
+            RequestSlot best = lastUsed;
+            int lowest = best == null ? 0 : best.load.slowdown();
+            RequestSlot other = best;
+            for (int i = 1;
+                    i < MAX_COMPARED && !CpuLoad.isFree(lowest) && other.usedBefore != null;
+                    i++) {
+                other = other.usedBefore;
+                if (CpuLoad.isClearlyLower(other.load.slowdown(), lowest)) {
+                    best = other;
+                    lowest = other.load.slowdown();
+                }
+            }
+            return best;
         }
 
         void removeIdle(final RequestSlot slot) {

@@ -20,6 +20,7 @@ final class ClientSession {
     }
 
     private static final int BOOKINGS_LEVEL = 2;
+    private static final int LOAD_LEVEL = 3;
 
     private final ClientCore core;
     private final LongSupplier entropy;
@@ -73,6 +74,16 @@ final class ClientSession {
      */
     boolean knowsBookings() {
         return featureLevel >= BOOKINGS_LEVEL;
+    }
+
+    /** Whether the balancer counts the requests that cover held calls against the limits. */
+    boolean countsHeldCalls() {
+        return featureLevel >= LOAD_LEVEL;
+    }
+
+    /** An operator may raise the level while a session lasts. */
+    void onFeatureLevel(final int level) {
+        featureLevel = Math.max(featureLevel, level);
     }
 
     /** Something was sent that the balancer answers. */

@@ -84,7 +84,11 @@ public enum EndReason {
     /** The client was closed. */
     CLIENT_CLOSED,
     /** A reason that this version does not know. */
-    OTHER;
+    OTHER,
+    /** As a cause: the CPUs of all eligible workers are saturated. */
+    NO_CPU,
+    /** As a cause: the workers that have memory for the function are busy with other starts. */
+    NO_START_SLOT;
 
     private static final EndReason[] BY_REJECT_CODE = new EndReason[256];
 

@@ -113,6 +113,9 @@ public final class EndText {
             case FAIR_SHARE -> "it was the turn of other tenants";
             case DISK_LOW -> "the leader has " + rejection.limitCurrent() + " MiB free on its disk";
             case SANDBOX_EXPECTED -> "a sandbox was expected to serve it in time";
+            case NO_CPU -> "it waited for CPU, as all eligible workers were saturated";
+            case NO_START_SLOT ->
+                    "it waited for a start slot, as the workers were starting other sandboxes";
             default -> "";
         };
     }

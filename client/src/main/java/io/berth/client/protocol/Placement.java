@@ -37,6 +37,9 @@ public final class Placement {
 
     public final byte[] mac = new byte[MAC_LENGTH];
 
+    /** The newest version of the payload schema that the worker is known to read. */
+    public int workerVersion = 1;
+
     /**
      * Takes over what the balancer says.
      *
@@ -60,6 +63,11 @@ public final class Placement {
         keyId = message.keyId();
         kind = message.kind();
         endpoint = workerEndpoint;
+        final int loadVersion = PlacedDecoder.availableCpuSinceVersion();
+        workerVersion =
+                message.actingVersion() >= loadVersion && message.availableCpu() > 0
+                        ? loadVersion
+                        : 1;
         message.getMac(mac, 0, MAC_LENGTH);
     }
 
@@ -89,6 +97,7 @@ public final class Placement {
         keyId = other.keyId;
         kind = other.kind;
         endpoint = other.endpoint;
+        workerVersion = other.workerVersion;
         System.arraycopy(other.mac, 0, mac, 0, MAC_LENGTH);
     }
 }

@@ -51,7 +51,7 @@ final class RequestSender {
     void open(final long nowNs, final RequestSlot slot, final Call call) {
         forget(slot);
         if (call.line != null && call.line.wantsBooking() && core.session.knowsBookings()) {
-            call.line.startAsking(slot, call.request.priority());
+            call.line.startAsking(slot, call);
         }
         slot.sequence++;
         slot.phase = Phase.SENT;
@@ -129,8 +129,10 @@ final class RequestSender {
 
     /** The request was placed at once: others may be, too, and all calls that wait here ask. */
     void onRoom(final RequestSlot slot) {
-        if (slot.line != null && slot.line.hasRoom()) {
-            for (Call call = slot.line.firstHeld(); call != null; call = slot.line.firstHeld()) {
+        if (slot.line != null && slot.cover.hasRoom()) {
+            for (Call call = slot.line.firstHeld(slot.cover);
+                    call != null;
+                    call = slot.line.firstHeld(slot.cover)) {
                 core.calls.move(call, Call.State.QUEUED);
             }
         }
@@ -364,10 +366,12 @@ final class RequestSender {
                     core.settings.runsOutlive()
                             && core.session.knowsBookings()
                             && !slot.call.request.wantsStream();
+            slot.holdsCalls = core.session.countsHeldCalls();
         }
         invoke.flags()
                 .previousEnded(slot.previousEnded && slot.sequence > 1)
                 .outlivesClient(slot.outlivesClient)
+                .holdsCalls(slot.holdsCalls)
                 .mayBook(slot.isAsking);
         // Also where it does not leave: a leader that has stepped down takes nothing.
         core.session.asked(nowNs);

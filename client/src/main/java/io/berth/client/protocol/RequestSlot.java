@@ -109,6 +109,13 @@ final class RequestSlot {
     /** The request has no placement yet, and may bring a booking. */
     boolean isAsking;
 
+    /** Where the request is counted while it {@link #isAsking}. */
+    RequestCover cover;
+
+    /** The load of the worker that the placement names. */
+    WorkerLoad load;
+
+    boolean holdsCalls;
     boolean outlivesClient;
 
     /** The balancer has said that it waits for a limit, or for room on the workers. */

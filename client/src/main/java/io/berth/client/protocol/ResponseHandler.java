@@ -92,6 +92,7 @@ final class ResponseHandler {
         if (slot.booked) {
             slot.line.bookedNs = nowNs;
         }
+        noteLoad(slot, offered);
         answered(nowNs, slot);
         if (slot.isSpare()) {
             onSparePlaced(nowNs, slot);
@@ -100,6 +101,18 @@ final class ResponseHandler {
         }
         if (isAtOnce) {
             sender.onRoom(slot);
+        }
+    }
+
+    private void noteLoad(final RequestSlot slot, final PlacedDecoder offered) {
+        slot.load = core.bookings.loadOf(offered.workerId());
+        if (offered.actingVersion() >= PlacedDecoder.availableCpuSinceVersion()) {
+            core.session.onFeatureLevel(offered.featureLevel());
+            slot.load.update(offered.availableCpu(), offered.cpuDemand());
+            slot.load.runSent(slot.isSpare() ? 0 : offered.cpuShare());
+            if (slot.line != null) {
+                slot.line.cpuShare = offered.cpuShare();
+            }
         }
     }
 
@@ -328,8 +341,14 @@ final class ResponseHandler {
                 return;
         }
         final Call call = slot.call;
+        if (message.actingVersion() >= ResultDecoder.availableCpuSinceVersion()) {
+            slot.load.update(message.availableCpu(), message.cpuDemand());
+        }
         acknowledge(nowNs, slot);
         if (slot.booked) {
+            if (message.actingVersion() >= ResultDecoder.cpuShareSinceVersion()) {
+                slot.line.cpuShare = message.cpuShare();
+            }
             booked.onResult(nowNs, slot);
         } else {
             sender.free(slot, true);

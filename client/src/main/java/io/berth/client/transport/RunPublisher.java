@@ -9,6 +9,7 @@ import io.berth.schemas.payload.ResultAckEncoder;
 import io.berth.schemas.payload.RunEncoder;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.Crc32c;
+import io.berth.wire.Downgrade;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -106,6 +107,8 @@ public final class RunPublisher {
                 .checksum(length == 0 ? 0 : crc.compute(payload, offset, length))
                 .requestSlot(placement.requestSlot)
                 .sandboxSlot(placement.sandboxSlot);
+        // A worker answers in the version of the Run, so this asks for its load with the result.
+        Downgrade.setVersion(buffer, placement.workerVersion);
         if (length == 0) {
             run.putBody(buffer, 0, 0);
         } else {

@@ -28,6 +28,12 @@ import org.agrona.ExpandableArrayBuffer;
 
 /** Encodes what a balancer and workers say, and hands it to a client. */
 public final class Peers {
+    /** What the next placements and results say of their worker's load. */
+    int cpuShare;
+
+    int availableCpu;
+    int cpuDemand;
+
     private final ClientProtocol client;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -126,6 +132,10 @@ public final class Peers {
                 .requestSlot(placement.requestSlot)
                 .sandboxSlot(placement.sandboxSlot)
                 .kind(placement.kind)
+                .featureLevel(featureLevel)
+                .cpuShare(cpuShare)
+                .availableCpu(availableCpu)
+                .cpuDemand(cpuDemand)
                 .endpoint(placement.endpoint);
         client.onBalancerMessage(nowNs, buffer, 0);
     }
@@ -315,6 +325,9 @@ public final class Peers {
                         .checksum(new Crc32c().compute(body, offset, length))
                         .requestSlot(requestSlot)
                         .end(end)
+                        .cpuShare(cpuShare)
+                        .availableCpu(availableCpu)
+                        .cpuDemand(cpuDemand)
                         .putBody(body, offset, length);
         fromWorker(nowNs, result.encodedLength());
     }

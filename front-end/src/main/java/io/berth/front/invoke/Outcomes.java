@@ -44,6 +44,8 @@ public final class Outcomes {
                     TOO_MANY_SANDBOXES,
                     TOO_MANY_INVOCATIONS,
                     SANDBOX_EXPECTED,
+                    NO_CPU,
+                    NO_START_SLOT,
                     DEADLINE ->
                     throttled("ConcurrentInvocationLimitExceeded", result);
             case QUEUE_FULL, SCALE_UP_RATE ->
