@@ -123,7 +123,11 @@ final class CpuGate {
      */
     private boolean hasFairShare(final int function, final int times) {
         final long fair =
-                Math.max(ONE, state.cpu.fairShare(functions.get(function, FunctionTable.TENANT)));
+                Math.max(
+                        ONE,
+                        state.cpu.fairShare(
+                                functions.get(function, FunctionTable.TENANT),
+                                functions.get(function, FunctionTable.IN_FLIGHT) > 0));
         return (long) slots(function) * core.loads.share(function) >= times * fair;
     }
 

@@ -63,11 +63,16 @@ public final class FleetCpu {
         return faulty;
     }
 
-    /** Millicores for one function of the tenant, if tenants and then functions share equally. */
-    public long fairShare(final int tenant) {
+    /**
+     * Millicores for one function of the tenant, if tenants and then functions share equally.
+     *
+     * @param isActive whether the function holds a slot, and so is counted already.
+     */
+    public long fairShare(final int tenant, final boolean isActive) {
+        final int counted = tenants.get(tenant, TenantTable.ACTIVE_FUNCTIONS);
         return available
-                / Math.max(1, activeTenants)
-                / Math.max(1, tenants.get(tenant, TenantTable.ACTIVE_FUNCTIONS));
+                / (counted == 0 ? activeTenants + 1 : activeTenants)
+                / (isActive ? counted : counted + 1);
     }
 
     /** Whether the sums equal those that {@code recounted} has. */

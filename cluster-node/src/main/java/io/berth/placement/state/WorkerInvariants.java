@@ -152,14 +152,19 @@ final class WorkerInvariants {
                     freeMb > 0
                             && workers.get(w, WorkerTable.SANDBOXES)
                                     < workers.get(w, WorkerTable.MAX_SANDBOXES)
-                            && workers.get(w, WorkerTable.STARTING)
-                                    < state.settings.maxStartsPerWorker()
                             && !workers.isOverfull(w);
+            final boolean hasSlot = state.candidates.hasStartSlot(w);
+            final int at = workers.get(w, WorkerTable.CANDIDATE);
             equal(
                     "room of worker",
                     w,
-                    isOpen ? freeMb : CapacityIndex.NONE,
-                    state.candidates.capacity().freeMb(workers.get(w, WorkerTable.CANDIDATE)));
+                    isOpen && hasSlot ? freeMb : CapacityIndex.NONE,
+                    state.candidates.capacity().freeMb(at));
+            equal(
+                    "room behind the starts of worker",
+                    w,
+                    isOpen && !hasSlot ? freeMb : CapacityIndex.NONE,
+                    state.candidates.behindStarts().freeMb(at));
         }
     }
 
