@@ -21,6 +21,7 @@ import io.berth.schemas.protocol.WorkerAckEncoder;
 import io.berth.schemas.protocol.WorkerUnknownEncoder;
 import io.berth.schemas.protocol.WorkerWelcomeEncoder;
 import io.berth.wire.Crc32c;
+import io.berth.wire.Downgrade;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -362,6 +363,7 @@ public final class Peers {
                 .checksum(request.whole ? checksum : checksum ^ 1)
                 .sandboxSlot(request.sandboxSlot)
                 .putBody(request.payload, 0, length);
+        Downgrade.setVersion(buffer, request.version);
         fromCaller(nowNs, request.replyTo, run.encodedLength());
     }
 

@@ -14,6 +14,9 @@ final class RunRequest {
     long incarnation;
     long timeoutNs;
 
+    /** The schema version in its header. */
+    int version = 1;
+
     /** Whether the payload is as its checksum says. */
     boolean whole;
 

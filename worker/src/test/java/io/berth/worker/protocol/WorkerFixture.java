@@ -24,6 +24,7 @@ import io.berth.schemas.protocol.WorkerPulseDecoder;
 import io.berth.schemas.protocol.WorkerReportDecoder;
 import io.berth.schemas.protocol.WorkerResyncDecoder;
 import io.berth.wire.BookingMark;
+import io.berth.wire.CpuLoad;
 import io.berth.wire.StructureCheck;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -78,6 +79,13 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     final List<Event> events = new ArrayList<>();
     final List<Numbered> numbered = new ArrayList<>();
     final List<Chunk> chunks = new ArrayList<>();
+    final List<Load> loads = new ArrayList<>();
+
+    /** The bytes of the newest Result. */
+    byte[] lastResult;
+
+    SandboxKind kind = SandboxKind.SYNTHETIC;
+
     final List<Reply> replies = new ArrayList<>();
 
     /** A list for each BookingUse. */
@@ -221,7 +229,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
                 MS,
                 128,
                 slots,
-                SandboxKind.SYNTHETIC,
+                kind,
                 "f",
                 "");
     }
@@ -376,7 +384,31 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
                         message.labels()));
     }
 
+    /** A load report, with the share and duration of the first function that it names, or -1. */
+    record Load(
+            long available,
+            long bookedDemand,
+            long startDemand,
+            boolean isFaulty,
+            int share,
+            long runNs) {}
+
     private void onPulse(final WorkerPulseDecoder message) {
+        if (message.actingVersion() >= 3) {
+            final WorkerPulseDecoder.FunctionsDecoder named = message.functions();
+            final boolean hasAny = named.hasNext();
+            if (hasAny) {
+                named.next();
+            }
+            loads.add(
+                    new Load(
+                            message.availableCpu(),
+                            message.bookedDemand(),
+                            message.startDemand(),
+                            message.faulty() == BooleanType.TRUE,
+                            hasAny ? CpuLoad.share(named.cpuNs(), named.runNs()) : -1,
+                            hasAny ? named.runNs() : -1));
+        }
         numbered.add(
                 new Numbered("pulse", message.pulseNumber(), message.lastCommandApplied(), 0, 0));
     }
@@ -441,6 +473,8 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
                 final ResultDecoder result = new ResultDecoder();
                 result.wrapAndApplyHeader(message, 0, header);
                 replies.add(new Reply("result", result.token(), result.end()));
+                lastResult = new byte[length];
+                message.getBytes(0, lastResult);
             }
             case RunStatusDecoder.TEMPLATE_ID -> {
                 final RunStatusDecoder status = new RunStatusDecoder();
