@@ -1,6 +1,7 @@
 package io.berth.client;
 
 import io.berth.schemas.protocol.AdminResultDecoder;
+import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CellEpochReplyDecoder;
 import io.berth.schemas.protocol.DigestMarkDecoder;
 import io.berth.schemas.protocol.ExplainedCallDecoder;
@@ -197,9 +198,23 @@ final class AdminAnswers {
         final long nextCursor = page.nextCursor();
         final List<WorkerInfo> items = new ArrayList<>();
         for (final WorkerPageDecoder.WorkersDecoder item : page.workers()) {
-            items.add(RecordFields.read(WorkerInfo.class, item));
+            items.add(RecordFields.read(WorkerInfo.class, item, new Object[] {cpuOf(item)}));
         }
         return new Page<>(items, nextCursor, RejectReason.NONE);
+    }
+
+    private static WorkerCpu cpuOf(final WorkerPageDecoder.WorkersDecoder worker) {
+        if (worker.actingVersion() < WorkerPageDecoder.WorkersDecoder.coresSinceVersion()
+                || worker.cores() == 0) {
+            return null;
+        }
+        return new WorkerCpu(
+                (int) worker.cores(),
+                (int) worker.availableCpu(),
+                (int) worker.idleCpu(),
+                (int) worker.cpuDemand(),
+                worker.speed(),
+                worker.faulty() == BooleanType.TRUE);
     }
 
     private static Page<TenantInfo> tenants(final TenantPageDecoder page) {

@@ -10,6 +10,7 @@ import io.berth.schemas.protocol.WorkerState;
  * @param suspect avoided, as starts failed there.
  * @param drained by an operator, by name or by zone.
  * @param drainRemainingNs until the deadline of its drain, -1: none.
+ * @param cpu its load; null below feature level 3, and for a worker that reports none.
  */
 public record WorkerInfo(
         long workerId,
@@ -29,4 +30,47 @@ public record WorkerInfo(
         int startFailures,
         boolean suspect,
         boolean drained,
-        long drainRemainingNs) {}
+        long drainRemainingNs,
+        WorkerCpu cpu) {
+    /** A worker that reports no load. */
+    public WorkerInfo(
+            final long workerId,
+            final long incarnation,
+            final long registrationEpoch,
+            final long lastHeardAgeNs,
+            final int memoryMb,
+            final int usedMb,
+            final int sandboxes,
+            final int busy,
+            final int zone,
+            final WorkerState state,
+            final String name,
+            final String endpoint,
+            final String labels,
+            final int starting,
+            final int startFailures,
+            final boolean suspect,
+            final boolean drained,
+            final long drainRemainingNs) {
+        this(
+                workerId,
+                incarnation,
+                registrationEpoch,
+                lastHeardAgeNs,
+                memoryMb,
+                usedMb,
+                sandboxes,
+                busy,
+                zone,
+                state,
+                name,
+                endpoint,
+                labels,
+                starting,
+                startFailures,
+                suspect,
+                drained,
+                drainRemainingNs,
+                null);
+    }
+}

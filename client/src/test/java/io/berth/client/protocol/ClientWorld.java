@@ -30,6 +30,9 @@ final class ClientWorld {
     long egress = 1;
     long clientId = CLIENT;
 
+    /** The worker that the next placements name. */
+    long workerId = 3;
+
     ClientWorld() {
         this(ClientSettings.defaults().withSlots(2, 8));
     }
@@ -157,7 +160,7 @@ final class ClientWorld {
         placement.sequence = sequence;
         placement.token = token;
         placement.invocationId = 900 + sequence;
-        placement.workerId = 3;
+        placement.workerId = workerId;
         placement.kind = PlacementKind.WARM;
         placement.endpoint = endpoint;
         return placement;
