@@ -165,7 +165,7 @@ final class CpuGate {
         final long soloNs = functions.get(function, FunctionTable.SOLO_RUN_NS);
         final long sharedNs =
                 soloNs / ONE * core.loads.callSlowdown(function, core.loads.slowdown(worker));
-        return sharedNs > functions.get(function, FunctionTable.TIMEOUT_NS) / 2
+        return sharedNs > functions.get(function, FunctionTable.TIMEOUT_NS) / 4 * 3
                 || soloNs < LONG_CALL_NS && expectedWaitNs(function) < longestWaitNs(deadlineNs);
     }
 

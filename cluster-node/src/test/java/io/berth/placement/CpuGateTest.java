@@ -114,13 +114,13 @@ class CpuGateTest {
         assertEquals(12, fleet.placed().size());
         fleet.placed().forEach(fleet::complete);
 
-        final long hasty = fleet.function("acme", "g", 8_000, NONE_RESERVED);
+        final long hasty = fleet.function("acme", "g", 6_000, NONE_RESERVED);
         fleet.measure(hasty, 2_000, 2_000);
         for (int i = 0; i < 12; i++) {
             fleet.call(hasty, 1, 0);
         }
 
-        assertEquals(12 + 4, fleet.placed().size(), "a fifth would make each take 5 of its 8 s");
+        assertEquals(12 + 4, fleet.placed().size(), "a fifth would make each take 5 of its 6 s");
     }
 
     @Test
