@@ -2,187 +2,151 @@ package io.berth.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.aeron.cluster.client.AeronCluster;
-import io.aeron.cluster.codecs.MessageHeaderDecoder;
-import io.aeron.cluster.codecs.NewLeadershipTermEventDecoder;
-import io.aeron.cluster.codecs.SessionCloseEventDecoder;
-import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
-import io.aeron.cluster.codecs.TimerEventDecoder;
-import io.berth.placement.OperatorPages;
-import io.berth.placement.OperatorPages.FunctionPage;
-import io.berth.placement.OperatorRequests.ListFunctions;
-import io.berth.placement.PlacementOutput;
-import io.berth.placement.PlacementStateMachine;
-import io.berth.placement.snapshot.SnapshotLoader;
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.schemas.snapshot.MessageHeaderDecoder;
 import io.berth.schemas.snapshot.SnapshotHeaderDecoder;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
-import org.agrona.DirectBuffer;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
- * The log and the snapshot of a cell that a released version has run: this version makes the same
- * of them, to the byte. Where it does not, a decision has changed that has to ask for its {@link
- * FeatureLevel}.
+ * Replays the log of a real cell that a release has run, and requires the snapshots of that cell,
+ * byte for byte. They contain the digests. A difference means that a decision or the format of a
+ * snapshot has changed without asking for its {@link FeatureLevel}.
  */
+@Timeout(60)
 class ReleasedLogTest {
-    private static final String CELL = "/released/da5fef8/cell.zip";
-    private static final int LOG = 0;
-    private static final int SNAPSHOT = 1;
+    private static final int LOG_RECORDING = 0;
+    private static final int AERON_SCHEMA = io.aeron.cluster.codecs.MessageHeaderDecoder.SCHEMA_ID;
 
-    private final List<String> functions = new ArrayList<>();
-    private final PlacementOutput output =
-            spying(
-                    PlacementOutput.class,
-                    argument -> {
-                        if (argument instanceof FunctionPage page) {
-                            page.items.stream()
-                                    .map(OperatorPages.FunctionDescription::settings)
-                                    .forEach(f -> functions.add(f.tenant() + "/" + f.name()));
-                        }
-                    });
-    private final PlacementStateMachine machine = new PlacementStateMachine(output);
-    private final IngressAdapter ingress =
-            new IngressAdapter(machine, output, silent(IngressFaults.class));
+    private static MediaDriver driver;
+    private static Aeron aeron;
 
-    @Test
-    void shouldMakeTheStoredSnapshotOfTheStoredLog() throws IOException {
-        final List<byte[]> stored = storedSnapshot();
-        final long position =
-                new SnapshotHeaderDecoder()
-                        .wrapAndApplyHeader(
-                                new UnsafeBuffer(stored.get(0)),
-                                0,
-                                new io.berth.schemas.snapshot.MessageHeaderDecoder())
-                        .logPosition();
+    /** The records of the stored snapshots, by their log positions. */
+    private final SortedMap<Long, List<byte[]>> snapshots = new TreeMap<>();
 
-        applyLog(0, position);
-        assertEquals(FeatureLevel.FIRST, machine.featureLevel());
-        assertSame(stored, snapshotOf(machine, position));
+    private StoredRecording log;
 
-        applyLog(position, Long.MAX_VALUE);
-        functions.clear(); // of the questions in the log
-        machine.receive(0, new ListFunctions(1, 1, 0));
-        assertEquals(List.of("default/hello", "shop/cart", "default/late"), functions);
+    @BeforeAll
+    static void startAeron(@TempDir final Path dir) {
+        driver =
+                MediaDriver.launch(
+                        new MediaDriver.Context()
+                                .aeronDirectoryName(dir.resolve("driver").toString())
+                                .threadingMode(ThreadingMode.SHARED)
+                                .dirDeleteOnShutdown(true));
+        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
     }
 
-    @Test
-    void shouldKeepTheStoredSnapshotAsItIs() throws IOException {
-        final List<byte[]> stored = storedSnapshot();
-        final SnapshotLoader loader = machine.loader();
-        stored.forEach(record -> loader.onRecord(new UnsafeBuffer(record), 0, record.length));
-        assertTrue(loader.isDone());
-        assertEquals(FeatureLevel.FIRST, machine.featureLevel());
-        assertSame(stored, snapshotOf(machine, loader.logPosition()));
+    @AfterAll
+    static void stopAeron() {
+        CloseHelper.quietCloseAll(aeron, driver);
     }
 
-    private static void assertSame(final List<byte[]> expected, final List<byte[]> actual) {
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/releases.csv")
+    void shouldMakeTheStoredSnapshotsFromTheStoredLog(
+            final String release, final String commit, final int level) throws IOException {
+        read(commit);
+        final ReplayedService service = new ReplayedService(aeron, log).start();
+
+        assertMakes(snapshots, service);
+        assertEquals(level, service.featureLevel());
+
+        // Every stored cell creates this function after its last snapshot.
+        assertFalse(namesLateFunction(service.snapshot()));
+        assertTrue(namesLateFunction(service.replayTo(Long.MAX_VALUE).snapshot()));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/releases.csv")
+    void shouldLoadEachStoredSnapshotUnchangedAndContinueAsFromTheWholeLog(
+            final String release, final String commit, final int level) throws IOException {
+        read(commit);
+        final List<byte[]> atTheEnd =
+                new ReplayedService(aeron, log).start().replayTo(Long.MAX_VALUE).snapshot();
+
+        snapshots.forEach(
+                (position, records) -> {
+                    final ReplayedService service =
+                            new ReplayedService(aeron, log).startFrom(records, position);
+                    assertEquals(level, service.featureLevel());
+                    assertMakes(snapshots.tailMap(position), service);
+                    assertSameRecords(
+                            atTheEnd, service.replayTo(Long.MAX_VALUE).snapshot(), "the end");
+                });
+    }
+
+    private static void assertMakes(
+            final SortedMap<Long, List<byte[]>> expected, final ReplayedService service) {
+        expected.forEach(
+                (position, records) ->
+                        assertSameRecords(
+                                records,
+                                service.replayTo(position).snapshot(),
+                                "position " + position));
+    }
+
+    private static void assertSameRecords(
+            final List<byte[]> expected, final List<byte[]> actual, final String where) {
         for (int i = 0; i < Math.min(expected.size(), actual.size()); i++) {
-            assertArrayEquals(expected.get(i), actual.get(i), "record " + i);
+            assertArrayEquals(expected.get(i), actual.get(i), "record " + i + " at " + where);
         }
-        assertEquals(expected.size(), actual.size());
+        assertEquals(expected.size(), actual.size(), "the number of records at " + where);
     }
 
-    private static List<byte[]> snapshotOf(
-            final PlacementStateMachine machine, final long position) {
+    private static boolean namesLateFunction(final List<byte[]> snapshot) {
+        return snapshot.stream()
+                .anyMatch(
+                        record -> new String(record, StandardCharsets.ISO_8859_1).contains("late"));
+    }
+
+    private void read(final String commit) throws IOException {
+        final SortedMap<Integer, StoredRecording> recordings =
+                StoredRecording.allIn("/released/" + commit + "/cell.zip");
+        log = recordings.remove(LOG_RECORDING);
+        recordings.values().forEach(this::keepIfSnapshotOfTheService);
+        assertFalse(snapshots.isEmpty(), "the stored cell has no snapshot");
+    }
+
+    /** Aeron's own records are left out, and its consensus module's snapshots have no others. */
+    private void keepIfSnapshotOfTheService(final StoredRecording recording) {
         final List<byte[]> records = new ArrayList<>();
-        machine.saveTo(
-                (buffer, offset, length) -> records.add(copy(buffer, offset, length)), position);
-        return records;
-    }
-
-    private static List<byte[]> storedSnapshot() throws IOException {
-        final List<byte[]> records = new ArrayList<>();
-        new StoredRecording(CELL, SNAPSHOT)
-                .read(
-                        (buffer, length, end) -> {
-                            if (new MessageHeaderDecoder().wrap(buffer, 0).schemaId()
-                                    == SnapshotHeaderDecoder.SCHEMA_ID) {
-                                records.add(copy(buffer, 0, length));
-                            }
-                        });
-        return records;
-    }
-
-    private void applyLog(final long after, final long upTo) throws IOException {
-        new StoredRecording(CELL, LOG)
-                .read(
-                        (buffer, length, end) -> {
-                            if (end > after && end <= upTo) {
-                                apply(buffer, length);
-                            }
-                        });
-    }
-
-    /** As Aeron's container and {@link PlacementClusteredService} do. */
-    private void apply(final DirectBuffer buffer, final int length) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        switch (header.wrap(buffer, 0).templateId()) {
-            case SessionMessageHeaderDecoder.TEMPLATE_ID -> {
-                final SessionMessageHeaderDecoder message =
-                        new SessionMessageHeaderDecoder().wrapAndApplyHeader(buffer, 0, header);
-                ingress.onMessage(
-                        message.timestamp(),
-                        message.clusterSessionId(),
-                        0,
-                        buffer,
-                        AeronCluster.SESSION_HEADER_LENGTH,
-                        length - AeronCluster.SESSION_HEADER_LENGTH);
-            }
-            case TimerEventDecoder.TEMPLATE_ID -> {
-                final TimerEventDecoder timer =
-                        new TimerEventDecoder().wrapAndApplyHeader(buffer, 0, header);
-                machine.timerFired(timer.timestamp(), timer.correlationId());
-            }
-            case SessionCloseEventDecoder.TEMPLATE_ID -> {
-                final SessionCloseEventDecoder close =
-                        new SessionCloseEventDecoder().wrapAndApplyHeader(buffer, 0, header);
-                machine.sessionClosed(close.timestamp(), close.clusterSessionId());
-            }
-            case NewLeadershipTermEventDecoder.TEMPLATE_ID -> {
-                final NewLeadershipTermEventDecoder term =
-                        new NewLeadershipTermEventDecoder().wrapAndApplyHeader(buffer, 0, header);
-                machine.newTerm(
-                        term.timestamp(),
-                        term.leadershipTermId(),
-                        TermVersion.restoredEpoch(term.appVersion()),
-                        TermVersion.featureLevel(term.appVersion()));
-                ingress.featureLevel(machine.featureLevel());
-            }
-            default -> {
-                // Of no interest to the state machine.
+        recording.read(
+                (buffer, length, end) -> {
+                    if (header.wrap(buffer, 0).schemaId() != AERON_SCHEMA) {
+                        records.add(ReplayedService.copy(buffer, 0, length));
+                    }
+                });
+        for (final byte[] record : records) {
+            final UnsafeBuffer buffer = new UnsafeBuffer(record);
+            if (header.wrap(buffer, 0).schemaId() == SnapshotHeaderDecoder.SCHEMA_ID
+                    && header.templateId() == SnapshotHeaderDecoder.TEMPLATE_ID) {
+                snapshots.put(
+                        new SnapshotHeaderDecoder()
+                                .wrapAndApplyHeader(buffer, 0, header)
+                                .logPosition(),
+                        records);
             }
         }
-    }
-
-    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length) {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return bytes;
-    }
-
-    private static <T> T silent(final Class<T> type) {
-        return spying(type, argument -> {});
-    }
-
-    private static <T> T spying(final Class<T> type, final Consumer<Object> arguments) {
-        return type.cast(
-                Proxy.newProxyInstance(
-                        type.getClassLoader(),
-                        new Class<?>[] {type},
-                        (proxy, method, args) -> {
-                            if (args != null) {
-                                Arrays.asList(args).forEach(arguments);
-                            }
-                            return null;
-                        }));
     }
 }

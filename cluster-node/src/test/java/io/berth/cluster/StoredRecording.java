@@ -1,9 +1,15 @@
 package io.berth.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.agrona.BitUtil;
@@ -22,21 +28,34 @@ final class StoredRecording {
         void onMessage(DirectBuffer buffer, int length, long position);
     }
 
+    private static final Pattern SEGMENT = Pattern.compile("archive/(\\d+)-(\\d+)\\.rec");
+
     private final DirectBuffer frames;
 
+    private StoredRecording(final byte[] segment) {
+        frames = new UnsafeBuffer(segment);
+    }
+
     /**
+     * Returns the recordings by their ids. Each must fit into one segment.
+     *
      * @param resource a zip file with the directory {@code archive}.
      */
-    StoredRecording(final String resource, final int recordingId) throws IOException {
-        final String name = "archive/" + recordingId + "-0.rec";
+    static SortedMap<Integer, StoredRecording> allIn(final String resource) throws IOException {
+        final SortedMap<Integer, StoredRecording> recordings = new TreeMap<>();
         try (InputStream in = StoredRecording.class.getResourceAsStream(resource);
                 ZipInputStream zip = new ZipInputStream(in)) {
-            ZipEntry entry = zip.getNextEntry();
-            while (!name.equals(entry.getName())) {
-                entry = zip.getNextEntry();
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                final Matcher segment = SEGMENT.matcher(entry.getName());
+                if (segment.matches()) {
+                    assertEquals("0", segment.group(2), "the position of " + entry.getName());
+                    recordings.put(
+                            Integer.valueOf(segment.group(1)),
+                            new StoredRecording(zip.readAllBytes()));
+                }
             }
-            frames = new UnsafeBuffer(zip.readAllBytes());
         }
+        return recordings;
     }
 
     void read(final Reader reader) {

@@ -1,9 +1,9 @@
 package io.berth.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;
 import java.io.IOException;
@@ -14,56 +14,79 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** Starts a real node: only Aeron says what it thinks of the versions in a log and a snapshot. */
 @Timeout(120)
 class ReleasedCellTest {
-    private static final String RAISED = "feature level 2 is in force";
-
     private final List<String> log = new CopyOnWriteArrayList<>();
 
-    @Test
-    void shouldOpenTheStoredCellDecideOnAndRaiseItsLevelWithANewTerm(@TempDir final Path dir)
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/releases.csv")
+    void shouldOpenTheStoredCellAtItsLevelAndRaiseTheLevelWithEachNewTerm(
+            final String release,
+            final String commit,
+            final int releasedLevel,
+            @TempDir final Path dir)
             throws IOException {
         final TestCell cell = new TestCell(dir, 1);
-        unpack("/released/da5fef8/cell.zip", cell.configuration(0).nodeDir());
+        unpack("/released/" + commit + "/cell.zip", cell.configuration(0).nodeDir());
 
-        try (BerthNode node = launch(cell);
-                TestClient client = new TestClient(cell, dir.resolve("client"))) {
-            client.queryStatusUntilAnswered();
-            assertTrue(client.initialised);
-            client.sendHello();
-            client.awaitAnswer(ClientWelcomeDecoder.TEMPLATE_ID, 0);
-            assertEquals(1, client.welcomedLevel);
-            client.sendSetFeatureLevel(2);
-            client.awaitAnswer(AdminResultDecoder.TEMPLATE_ID, 0);
+        for (int level = releasedLevel; level <= FeatureLevel.NEWEST; level++) {
+            log.clear();
+            try (BerthNode node = launch(cell);
+                    TestClient client = new TestClient(cell, dir.resolve("client"))) {
+                assertWelcomedAt(level, client);
+                takeSnapshot(cell, client);
+                if (level < FeatureLevel.NEWEST) {
+                    client.sendSetFeatureLevel(level + 1);
+                    client.awaitAnswer(AdminResultDecoder.TEMPLATE_ID, 0);
+                }
+            }
+            assertEquals(
+                    level == releasedLevel
+                            ? List.of()
+                            : List.of("feature level " + level + " is in force"),
+                    levelChanges());
         }
-        assertFalse(log.contains(RAISED), log.toString());
 
-        try (BerthNode node = launch(cell);
-                TestClient client = new TestClient(cell, dir.resolve("client"))) {
-            client.queryStatusUntilAnswered();
-            assertTrue(NodeOperations.requestSnapshot(cell.configuration(0).aeronDir()));
-            TestCell.await(
-                    20,
-                    () -> "a snapshot",
-                    client::poll,
-                    () -> NodeOperations.snapshotCount(cell.configuration(0).aeronDir()) == 1);
-        }
-        assertTrue(log.contains(RAISED), log.toString());
-
+        // The last snapshot holds the level, so this start does not raise it again.
         log.clear();
         try (BerthNode node = launch(cell);
                 TestClient client = new TestClient(cell, dir.resolve("client"))) {
-            client.queryStatusUntilAnswered();
-            client.sendHello();
-            client.awaitAnswer(ClientWelcomeDecoder.TEMPLATE_ID, 0);
-            assertEquals(2, client.welcomedLevel);
+            assertWelcomedAt(FeatureLevel.NEWEST, client);
         }
-        assertFalse(log.contains(RAISED), log.toString());
+        assertEquals(List.of(), levelChanges());
+    }
+
+    private static void assertWelcomedAt(final int level, final TestClient client) {
+        client.queryStatusUntilAnswered();
+        assertTrue(client.initialised);
+        client.sendHello();
+        client.awaitAnswer(ClientWelcomeDecoder.TEMPLATE_ID, 0);
+        assertEquals(level, client.welcomedLevel);
+    }
+
+    private static void takeSnapshot(final TestCell cell, final TestClient client) {
+        final Path aeronDir = cell.configuration(0).aeronDir();
+        final long before = NodeOperations.snapshotCount(aeronDir);
+        TestCell.await(
+                20,
+                () -> "a snapshot request",
+                client::poll,
+                () -> NodeOperations.requestSnapshot(aeronDir));
+        TestCell.await(
+                20,
+                () -> "a snapshot",
+                client::poll,
+                () -> NodeOperations.snapshotCount(aeronDir) > before);
+    }
+
+    private List<String> levelChanges() {
+        return log.stream().filter(line -> line.matches("feature level \\d+ is in force")).toList();
     }
 
     private BerthNode launch(final TestCell cell) {

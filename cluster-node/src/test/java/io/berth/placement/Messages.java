@@ -58,7 +58,11 @@ public final class Messages {
      * The class of a message to the state machine, or a part of one, that is called so, or null.
      */
     static Class<?> received(final String name) {
-        return Stream.of(ClientRequests.class, WorkerRequests.class, OperatorRequests.class)
+        return Stream.of(
+                        ClientRequests.class,
+                        WorkerRequests.class,
+                        OperatorRequests.class,
+                        VersionMessages.class)
                 .flatMap(holder -> Arrays.stream(holder.getClasses()))
                 .filter(type -> name(type).equalsIgnoreCase(name))
                 .findFirst()

@@ -7,9 +7,11 @@ import io.berth.placement.state.FeatureLevel;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
@@ -23,14 +25,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
- * Four simulated cells, with faults and operators, as a released version decided them: at its level
- * this version comes to the same digests, of the state and of all that it said. Where it does not,
- * a decision has changed that has to ask for its {@link FeatureLevel}. {@code ReleaseRecorder} of
- * the simulation writes such files.
+ * Replays simulated cells, with faults and operators, as a release decided them. At that release's
+ * feature level this version must reach the same digests, of its state and of all its output, and
+ * the same snapshots. A difference means that a decision has changed without asking for its {@link
+ * FeatureLevel}. {@code ReleaseRecorder} in the simulation module writes the files.
+ *
+ * <p>A line holds a message's values in the order of its fields. Fields that were added since the
+ * release must therefore be declared last. They keep their initial value, which in a record is
+ * zero, false, the empty string or null.
  */
 class ReleasedDecisionsTest {
     private static final Map<String, Method> COMMANDS =
@@ -45,14 +53,18 @@ class ReleasedDecisionsTest {
                                                     : other));
 
     private PlacementStateMachine machine;
+    private int level;
 
     /** What the message in hand repeats, or null between messages. */
     private Group group;
 
-    @Test
-    void shouldDecideAsVersion01DidAtItsLevel() throws Exception {
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/releases.csv")
+    void shouldDecideAsAReleaseDidAtItsLevel(
+            final String release, final String commit, final int releasedLevel) throws Exception {
+        level = releasedLevel;
         int compared = 0;
-        try (BufferedReader lines = read("/released/da5fef8/commands.txt.gz")) {
+        try (BufferedReader lines = read("/released/" + commit + "/commands.txt.gz")) {
             Iterator<String> begin = null;
             int number = 1;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -67,6 +79,8 @@ class ReleasedDecisionsTest {
                         group.digests.put(group.elements.size(), line);
                     }
                     compared++;
+                } else if ("snapshot".equals(name)) {
+                    assertEquals(line, snapshot(), "line " + number);
                 } else if (name.startsWith("begin")) {
                     begin = words;
                     group = new Group();
@@ -85,7 +99,7 @@ class ReleasedDecisionsTest {
             }
         }
         assertTrue(compared > 80, compared + " digests");
-        assertEquals(FeatureLevel.FIRST, machine.featureLevel());
+        assertEquals(level, machine.featureLevel());
     }
 
     private void receive(final Class<?> message, final Iterator<String> words) throws Exception {
@@ -94,20 +108,36 @@ class ReleasedDecisionsTest {
     }
 
     private Object read(final Class<?> message, final Iterator<String> words) throws Exception {
-        final List<Object> values = new ArrayList<>();
-        for (final Field field : Messages.fields(message)) {
-            values.add(field.getType() == List.class ? group : valueOf(field.getType(), words));
+        if (message.isRecord()) {
+            return valueOf(message, words);
         }
-        return Messages.message(message, values.toArray());
+        final Object result = message.getConstructor().newInstance();
+        for (final Field field : Messages.fields(message)) {
+            if (field.getType() == List.class || words.hasNext()) {
+                field.set(result, valueOf(field.getType(), words));
+            }
+        }
+        return result;
     }
 
     private String digests() {
         return "digests\t" + machine.rollingDigest() + "\t" + machine.structuralDigest();
     }
 
+    private String snapshot() {
+        final CRC32 checksum = new CRC32();
+        machine.saveTo(
+                (buffer, offset, length) -> {
+                    final byte[] record = new byte[length];
+                    buffer.getBytes(offset, record);
+                    checksum.update(record);
+                },
+                0);
+        return "snapshot\t" + checksum.getValue();
+    }
+
     /**
-     * What a message repeats. The released version took it in several calls, and wrote digests
-     * between them.
+     * What a message repeats. Version 0.1 took it in several calls, and wrote digests between them.
      */
     private final class Group extends AbstractList<Object> {
         private final List<Object> elements = new ArrayList<>();
@@ -134,16 +164,17 @@ class ReleasedDecisionsTest {
     private void apply(final Method command, final Iterator<String> words) throws Exception {
         final Object[] arguments = new Object[command.getParameterCount()];
         for (int i = 0; i < arguments.length; i++) {
-            // The level of a term is what the released version did not have.
+            final Parameter parameter = command.getParameters()[i];
+            // The simulation starts its terms at the newest level without naming it.
             arguments[i] =
-                    words.hasNext()
-                            ? valueOf(command.getParameterTypes()[i], words)
-                            : (Object) FeatureLevel.FIRST;
+                    "featureLevel".equals(parameter.getName()) && !words.hasNext()
+                            ? (Object) level
+                            : valueOf(parameter.getType(), words);
         }
         command.invoke(machine, arguments);
     }
 
-    private static Object valueOf(final Class<?> type, final Iterator<String> words)
+    private Object valueOf(final Class<?> type, final Iterator<String> words)
             throws ReflectiveOperationException {
         if (type.isRecord()) {
             final RecordComponent[] components = type.getRecordComponents();
@@ -156,6 +187,12 @@ class ReleasedDecisionsTest {
                             .max(Comparator.comparingInt(Constructor::getParameterCount))
                             .orElseThrow();
             return constructor.newInstance(values);
+        }
+        if (type == List.class) {
+            return group;
+        }
+        if (!words.hasNext()) {
+            return type == String.class ? "" : Array.get(Array.newInstance(type, 1), 0);
         }
         final String word = words.next();
         if (type.isEnum()) {

@@ -10,16 +10,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Writes what the state machine of this version is told by simulated cells, with its digests now
- * and then; to be run once for a release. {@code ReleasedDecisionsTest} of the state machine holds
- * later versions to it.
+ * Writes the log entries of some simulated cells, and at intervals the digests and a checksum of
+ * the snapshot. {@code config/record-release} runs it against the jars of a release, and {@code
+ * ReleasedDecisionsTest} holds later versions to the result.
  */
 final class ReleaseRecorder implements Tampering {
-    /** Everything that operators do, twice; many sandboxes; little room. */
-    private static final long[] SEEDS = {1, 2, 3, 6};
+    /**
+     * The bits of a seed select its features ({@link SimulationSettings#withSeed}). These cover
+     * each mix with and without bookings, then shared sandboxes, transfers, versions, and all of
+     * them together with steady callers.
+     */
+    private static final long[] SEEDS = {1, 3, 6, 9, 11, 14, 33, 57, 73, 129, 2_281};
 
     private static final int ENTRIES = 2_000;
     private static final int DIGESTS_EVERY = 200;
@@ -90,5 +95,14 @@ final class ReleaseRecorder implements Tampering {
 
     private void writeDigests() {
         out.print("digests\t" + machine.rollingDigest() + '\t' + machine.structuralDigest() + '\n');
+        final CRC32 checksum = new CRC32();
+        machine.saveTo(
+                (buffer, offset, length) -> {
+                    final byte[] record = new byte[length];
+                    buffer.getBytes(offset, record);
+                    checksum.update(record);
+                },
+                0);
+        out.print("snapshot\t" + checksum.getValue() + '\n');
     }
 }
