@@ -64,6 +64,8 @@
     <junit.version>5.13.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
+    <!-- Tests: unpacks the classes of released versions, which gzip would not fit into the limit for tracked files. -->
+    <xz.version>1.10</xz.version>
     <!-- Tests of the front end: AWS's own client and signer. -->
     <aws.sdk.version>2.59.7</aws.sdk.version>
     <!-- Tests that take long or need a quiet machine: only in profile long-tests. -->
@@ -125,6 +127,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

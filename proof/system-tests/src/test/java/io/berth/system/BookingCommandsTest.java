@@ -77,10 +77,8 @@ class BookingCommandsTest {
     void shouldNotWaitForAnswersThatAReleasedCellNeverGives() throws Exception {
         try (Fleet fleet =
                         Fleet.start(
-                                new LocalClusterContext()
-                                        .nodes(1)
-                                        .workers(1)
-                                        .nodeMain(ReleasedProcess.class.getName()));
+                                Released.first()
+                                        .runNodes(new LocalClusterContext().nodes(1).workers(1)));
                 AdminClient admin = AdminClient.connect(fleet.cluster.ingress(), LIMIT);
                 AdminSession session = AdminSession.connect(fleet.cluster.ingress())) {
             reserve(admin, 3);

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * A real cluster of processes with a client and an operator, for one test; bounded waits, cleans up
@@ -47,8 +48,14 @@ final class Fleet implements AutoCloseable {
     }
 
     static Fleet start(final LocalClusterContext context) {
+        return start(context, cluster -> {});
+    }
+
+    /** Starts it after {@code prepare} has worked on the cluster's directories. */
+    static Fleet start(final LocalClusterContext context, final Consumer<LocalCluster> prepare) {
         final LocalCluster cluster = LocalCluster.create(context);
         try {
+            prepare.accept(cluster);
             cluster.startNodes();
             cluster.awaitLeader(START_LIMIT);
             cluster.startWorkers();

@@ -18,10 +18,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** A local cluster of the released version has no control service, and is backed up as it runs. */
+/**
+ * This version's tools back up a running local cluster of a release and restore it. Version 0.1 has
+ * no control service, so the backup has to come from the node's files.
+ */
 @Tag("long")
 class ReleasedBackupTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -35,14 +39,15 @@ class ReleasedBackupTest {
 
     @TempDir private Path backup;
 
-    @Test
-    void shouldRestoreASnapshotOfSeveralSegmentsWithThisVersion() throws IOException {
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("io.berth.system.Released#all")
+    void shouldRestoreASnapshotOfSeveralSegmentsWithThisVersion(final Released release)
+            throws IOException {
         try (LocalCluster cluster =
                 LocalCluster.create(
-                        new LocalClusterContext()
+                        release.runNodes(new LocalClusterContext())
                                 .nodes(1)
                                 .workers(0)
-                                .nodeMain(ReleasedProcess.class.getName())
                                 .nodeProperty("berth.log.term", "1m")
                                 .nodeProperty("berth.archive.segment", "1m"))) {
             new ClusterStarter(cluster, line -> {}).start();
@@ -73,7 +78,7 @@ class ReleasedBackupTest {
             try (AdminSession cell = AdminSession.connect(cluster.ingress(), LIMIT)) {
                 assertEquals(FUNCTIONS, cell.status().functions());
             }
-            assertEquals(1, cluster.view(0).featureLevel());
+            assertEquals(release.level(), cluster.view(0).featureLevel());
         }
     }
 }

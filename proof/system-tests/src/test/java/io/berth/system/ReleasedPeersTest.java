@@ -7,34 +7,71 @@ import io.berth.client.InvokeOptions;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.ops.cluster.LocalKeys;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.wire.CallAttributes;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** A worker and a client of a released version go on working with new nodes. */
+/** Nodes, workers and clients of a release work with those of this version. */
 class ReleasedPeersTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
+    @TempDir private Path directory;
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("io.berth.system.Released#afterFirst")
+    void shouldServeReleasedAndCurrentPeersFromCurrentNodes(final Released release)
+            throws Exception {
+        assertEveryClientWorksWithEveryWorker(
+                release, new LocalClusterContext().nodes(1), FeatureLevel.NEWEST);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("io.berth.system.Released#afterFirst")
+    void shouldServeReleasedAndCurrentPeersFromReleasedNodes(final Released release)
+            throws Exception {
+        assertEveryClientWorksWithEveryWorker(
+                release, release.runNodes(new LocalClusterContext().nodes(1)), release.level());
+    }
+
+    private void assertEveryClientWorksWithEveryWorker(
+            final Released release, final LocalClusterContext nodes, final int level)
+            throws Exception {
+        try (MixedFleet mixed = new MixedFleet(release, nodes.directory(directory))) {
+            assertEquals(level, mixed.fleet.cluster.view(0).featureLevel());
+            mixed.runEachClient(PeerScenarios.SyntheticFunctions.class);
+            mixed.assertSound();
+
+            Installed.program("python3");
+            mixed.deployPython();
+            mixed.runEachClient(PeerScenarios.PythonFunction.class);
+            mixed.assertSound();
+        }
+    }
+
+    /** Version 0.1 lacks most of what the tests above use, and has limits of its own. */
     @Test
-    void shouldServeAReleasedWorkerAndClient() throws Exception {
+    void shouldServeAWorkerAndAClientOfTheFirstRelease() throws Exception {
+        final Released release = Released.first();
         try (Fleet fleet =
-                Fleet.start(
-                        new LocalClusterContext()
-                                .nodes(1)
-                                .workers(1)
-                                .workerMain(ReleasedProcess.class.getName()))) {
+                Fleet.start(release.runWorkers(new LocalClusterContext().nodes(1).workers(1)))) {
+            assertEquals(FeatureLevel.NEWEST, fleet.cluster.view(0).featureLevel());
             fleet.createFunction("echo", Duration.ofSeconds(5));
             assertTrue(fleet.invoke("echo", Duration.ofMillis(1), DEADLINE).get().isOk());
             assertServesWhatItCan(fleet);
             try (AdminSession operator = fleet.operator()) {
                 // As 'berth cluster start' does, without and with --require-keys.
                 new LocalKeys(fleet.cluster).setUp(operator, false);
-                callWithReleasedClient(fleet, "echo");
+                callWithReleasedClient(release, fleet, "echo");
                 new LocalKeys(fleet.cluster).setUp(operator, true);
             }
             try (AdminSession found = fleet.operator()) {
@@ -56,15 +93,20 @@ class ReleasedPeersTest {
     }
 
     /** One call of a synthetic function by the released client, in this process. */
-    static void callWithReleasedClient(final Fleet fleet, final String function) throws Exception {
-        assertEquals("RAN(NONE)", askReleasedClient(fleet, function, "1000", "message"));
+    static void callWithReleasedClient(
+            final Released release, final Fleet fleet, final String function) throws Exception {
+        assertEquals("RAN(NONE)", askReleasedClient(release, fleet, function, "1000", "message"));
     }
 
     /** What this method of the result says, of one call by the released client. */
     static Object askReleasedClient(
-            final Fleet fleet, final String function, final String payload, final String method)
+            final Released release,
+            final Fleet fleet,
+            final String function,
+            final String payload,
+            final String method)
             throws Exception {
-        try (URLClassLoader released = Released.load(fleet.cluster.node(0).directory())) {
+        try (URLClassLoader released = release.load(fleet.cluster.node(0).directory())) {
             final Class<?> type = released.loadClass("io.berth.client.BerthClient");
             try (AutoCloseable client =
                     (AutoCloseable)

@@ -1,11 +1,18 @@
 package io.berth.system;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A node or worker of the released version, from its next start after {@link #update} of this. */
+/**
+ * The main class of a node or worker that runs a release. After {@link #update} the process runs
+ * this version from its next start.
+ */
 public final class ReleasedProcess {
+    /** The system property that names the release by its commit. */
+    static final String COMMIT = "released.commit";
+
     private static final String UPDATED = "updated";
 
     private ReleasedProcess() {}
@@ -18,7 +25,8 @@ public final class ReleasedProcess {
         final ClassLoader loader =
                 Files.exists(properties.resolveSibling(UPDATED))
                         ? ReleasedProcess.class.getClassLoader()
-                        : Released.load(properties.getParent());
+                        : Released.ofCommit(System.getProperty(COMMIT))
+                                .load(properties.getParent());
         final boolean isNode = properties.endsWith("node.properties");
         Thread.currentThread().setContextClassLoader(loader);
         loader.loadClass(isNode ? "io.berth.node.BerthNode" : "io.berth.worker.BerthWorker")
@@ -29,7 +37,11 @@ public final class ReleasedProcess {
     /**
      * @param directory of the process.
      */
-    static void update(final Path directory) throws IOException {
-        Files.createFile(directory.resolve(UPDATED));
+    static void update(final Path directory) {
+        try {
+            Files.createFile(directory.resolve(UPDATED));
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
     }
 }

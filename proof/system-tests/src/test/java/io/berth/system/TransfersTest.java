@@ -200,7 +200,8 @@ class TransfersTest {
                         .errorType());
         assertEquals(
                 "result of 65537 bytes is above the limit of 65536",
-                ReleasedPeersTest.askReleasedClient(fleet, "writer", INLINE + 1 + " end", "text"));
+                ReleasedPeersTest.askReleasedClient(
+                        Released.first(), fleet, "writer", INLINE + 1 + " end", "text"));
     }
 
     @Test

@@ -1,0 +1,108 @@
+package io.berth.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import io.berth.client.BerthClient;
+import io.berth.client.FunctionSettings;
+import io.berth.cluster.ServiceCounters;
+import io.berth.code.FunctionRuntime;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.cluster.LocalProcess;
+import io.berth.proof.process.ProcessFunctions;
+import java.net.URLClassLoader;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * A cluster with one worker of a release and one of this version. Each worker carries the name of
+ * its side as a label, so that a function can be tied to it.
+ */
+final class MixedFleet implements AutoCloseable {
+    /** The labels of worker 0 and worker 1. */
+    static final List<String> SIDES = List.of("released", "current");
+
+    private static final String PYTHON =
+            """
+            def handler(event, context):
+                print("length", len(event))
+                return event.upper()
+            """;
+
+    final Fleet fleet;
+    private final Released release;
+
+    /**
+     * @param nodes says how many nodes there are, and which version they run.
+     */
+    MixedFleet(final Released release, final LocalClusterContext nodes) {
+        this.release = release;
+        fleet =
+                Fleet.start(
+                        release.runWorkers(nodes)
+                                .workers(2)
+                                .workerLabel(0, SIDES.get(0))
+                                .workerLabel(1, SIDES.get(1)),
+                        cluster -> ReleasedProcess.update(cluster.worker(1).directory()));
+    }
+
+    /** Creates a synthetic function that has the side's name and runs on its worker. */
+    void createFunctionOn(final String side) {
+        try (AdminSession operator = fleet.operator()) {
+            operator.createFunction(PeerScenarios.functionOn(side, side));
+        }
+    }
+
+    /** Deploys the functions that {@link PeerScenarios.PythonFunction} calls. */
+    void deployPython() {
+        try (AdminSession operator = fleet.operator()) {
+            for (final String side : SIDES) {
+                final FunctionSettings function = PeerScenarios.functionOn(side, "python-" + side);
+                operator.createFunction(
+                        ProcessFunctions.script(
+                                fleet.cluster, function, FunctionRuntime.PYTHON, "app.py", PYTHON));
+            }
+        }
+    }
+
+    /** Runs a scenario with the release's client and with today's, against each worker. */
+    void runEachClient(final Class<? extends BiConsumer<String, List<String>>> scenario)
+            throws Exception {
+        try (URLClassLoader released = release.load(fleet.cluster.worker(0).directory())) {
+            assertSame(released, released.loadClass(BerthClient.class.getName()).getClassLoader());
+            run(released.loadClass(scenario.getName()));
+        }
+        run(scenario);
+    }
+
+    @SuppressWarnings("unchecked")
+    private void run(final Class<?> scenario) throws ReflectiveOperationException {
+        ((BiConsumer<String, List<String>>) scenario.getConstructor().newInstance())
+                .accept(fleet.cluster.ingress(), SIDES);
+    }
+
+    /** Requires also that no slot stays held, and that nobody got a message it could not read. */
+    void assertSound() {
+        fleet.awaitNothingHeld(Duration.ofSeconds(20));
+        fleet.assertSound();
+        for (final LocalProcess worker : fleet.cluster.workers()) {
+            assertEquals(
+                    0,
+                    fleet.workerCounter(worker, "berth-worker-malformed"),
+                    "malformed messages on " + worker.name());
+        }
+        for (final LocalProcess node : fleet.cluster.nodes()) {
+            assertEquals(
+                    0,
+                    node.counter(ServiceCounters.Kind.UNDECODABLE.typeId()),
+                    "undecodable messages on " + node.name());
+        }
+    }
+
+    @Override
+    public void close() {
+        fleet.close();
+    }
+}
