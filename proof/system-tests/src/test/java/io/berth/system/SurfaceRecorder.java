@@ -1,0 +1,72 @@
+package io.berth.system;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Writes the lists of a release. {@code config/record-release} compiles it against that release's
+ * jars, so it and the classes that it uses must do without test libraries.
+ */
+final class SurfaceRecorder {
+    private static final Pattern KEY = Pattern.compile("\\bberth(\\.[a-z0-9]+)+");
+
+    private SurfaceRecorder() {}
+
+    /**
+     * @param args the unpacked distribution, its client jar, and the folder of the fixtures. The
+     *     folder's {@code routes.txt} must list the requests; their answers are filled in.
+     */
+    public static void main(final String... args) throws Exception {
+        final Path folder = Path.of(args[2]);
+        Files.write(folder.resolve("api.txt"), ApiSurface.members(Path.of(args[1])));
+        Files.write(folder.resolve("commands.txt"), OperatorSurface.commands());
+        Files.write(
+                folder.resolve("settings.txt"),
+                OperatorSurface.settings(documentedKeys(Path.of(args[0]))));
+        try (HttpSurface servers = new HttpSurface()) {
+            servers.start();
+            recordAnswers(servers, folder.resolve("routes.txt"));
+            Files.write(folder.resolve("metrics.txt"), servers.metrics());
+        }
+    }
+
+    private static void recordAnswers(final HttpSurface servers, final Path file)
+            throws IOException, InterruptedException {
+        final List<String> lines = new ArrayList<>();
+        for (final String line : Files.readAllLines(file)) {
+            if (line.startsWith("#")) {
+                lines.add(line);
+                continue;
+            }
+            final String route = line.split(HttpSurface.ARROW)[0];
+            final String answer = servers.answerTo(route);
+            if (HttpSurface.NO_ROUTE.equals(answer)) {
+                throw new IllegalStateException("the release has no route " + route);
+            }
+            lines.add(route + HttpSurface.ARROW + answer);
+        }
+        Files.write(file, lines);
+    }
+
+    /** Returns every word of the documentation and the example files that looks like a key. */
+    private static Set<String> documentedKeys(final Path distribution) throws IOException {
+        final Set<String> keys = new TreeSet<>();
+        for (final String directory : List.of("docs", "conf")) {
+            try (Stream<Path> files = Files.list(distribution.resolve(directory))) {
+                for (final Path file : files.filter(Files::isRegularFile).toList()) {
+                    KEY.matcher(Files.readString(file))
+                            .results()
+                            .forEach(key -> keys.add(key.group()));
+                }
+            }
+        }
+        return keys;
+    }
+}
