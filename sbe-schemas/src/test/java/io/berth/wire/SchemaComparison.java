@@ -22,6 +22,7 @@ import org.xml.sax.SAXException;
  *
  * <ul>
  *   <li>a field after the last field of a message or group, with a newer {@code sinceVersion};
+ *   <li>a group or variable-length data at the very end of a message or group, likewise;
  *   <li>a message with an unused id and a newer {@code sinceVersion};
  *   <li>an unused value at the end of an enum or set;
  *   <li>a type with an unused name.
@@ -108,12 +109,16 @@ final class SchemaComparison {
 
         final List<Element> tailBefore = tail(released);
         final List<Element> tailNow = tail(current);
-        if (!names(tailBefore).equals(names(tailNow))) {
+        if (tailNow.size() < tailBefore.size()
+                || !names(tailBefore).equals(names(tailNow.subList(0, tailBefore.size())))) {
             problems.add(path + " has other groups or variable-length data: " + names(tailNow));
             return;
         }
         for (int i = 0; i < tailBefore.size(); i++) {
             compareBlocks(path + "." + name(tailBefore.get(i)), tailBefore.get(i), tailNow.get(i));
+        }
+        for (final Element added : tailNow.subList(tailBefore.size(), tailNow.size())) {
+            requireNewVersion(path + "." + name(added), added, releasedVersion + 1);
         }
     }
 

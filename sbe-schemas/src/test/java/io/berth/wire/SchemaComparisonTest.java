@@ -35,6 +35,7 @@ class SchemaComparisonTest {
                     <!--root-->     | <field name="load" sinceVersion="3"/>
                     <!--root-->     | <field name="a" sinceVersion="3"/><field name="b" sinceVersion="4"/>
                     <!--group-->    | <field name="load" sinceVersion="3"/>
+                    <!--last-->     | <data name="more" sinceVersion="3"/>
                     <!--messages--> | <message name="Load" id="2" sinceVersion="3"/>
                     <!--enum-->     | <validValue name="B">2</validValue>
                     <!--set-->      | <choice name="y">1</choice>
@@ -57,7 +58,7 @@ class SchemaComparisonTest {
                     <!--group-->    | <field name="load" sinceVersion="2"/>          | Call.items.load is new
                     <!--first-->    | <field name="load" sinceVersion="3"/>          | Call.token has changed
                     <!--last-->     | <field name="load" sinceVersion="3"/>          | field after a group
-                    <!--last-->     | <data name="more" sinceVersion="3"/>           | other groups
+                    <!--last-->     | <data name="more" sinceVersion="2"/>           | Call.more is new
                     <!--root-->     | <group name="more" sinceVersion="3"/>          | other groups
                     <data name="text" type="Text"/>    | <!---->                     | other groups
                     <field name="token" type="int64"/> | <!---->                     | Call.token has changed
