@@ -28,6 +28,7 @@ class ClassArchiveTest {
                 -XX:SharedArchiveFile=*) echo made >>"$(dirname "$0")/made"; echo x >"${option#*=}" ;;
                 --enable-native-access=*) printf native ;;
                 invoke) locale charmap 2>&1 ;;
+                *.jar) [ -z "$SHOW_JARS" ] || echo "$option" ;;
               esac
             done
             """;
@@ -73,6 +74,18 @@ class ClassArchiveTest {
         archive();
 
         assertEquals(1, made());
+    }
+
+    @Test
+    void shouldPutTheJarsOfANewVersionBeforeThoseThatItWasUnpackedOver() throws Exception {
+        Files.writeString(lib.resolve("client-0.1.0-SNAPSHOT.jar"), "old");
+        Files.writeString(lib.resolve("client-0.3.0-SNAPSHOT.jar"), "new");
+        final ProcessBuilder builder = berth("top");
+        builder.environment().put("SHOW_JARS", "1");
+
+        assertEquals(
+                "client-0.3.0-SNAPSHOT.jar:client-0.1.0-SNAPSHOT.jar:a.jar\n",
+                outputOf(builder).replace(lib.toRealPath() + "/", ""));
     }
 
     /** Else a newer Java puts four lines of warnings above the report. */
