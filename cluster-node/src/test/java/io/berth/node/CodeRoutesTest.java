@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.code.Archive;
 import io.berth.code.CodeClient;
@@ -21,6 +22,7 @@ import io.berth.wire.Identity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,6 +111,19 @@ class CodeRoutesTest {
         assertTrue(line.startsWith("only 1 of 3 nodes") && line.contains(address(2)), line);
         twice.download("shop", archive.digest(), dir.resolve("back"));
         assertEquals(-1, Files.mismatch(archive.file(), dir.resolve("back")));
+    }
+
+    @Test
+    void shouldBlameNoNodeForAFileThatItCannotWrite() throws IOException {
+        final Path full = Path.of("/dev/full");
+        assumeTrue(Files.exists(full), "the host has no /dev/full");
+        serve(1, AccessList.OPEN);
+        storeAt(0);
+        final FileSystemException failure =
+                assertThrows(
+                        FileSystemException.class,
+                        () -> as(null).download(KEY.tenant(), KEY.digest(), full));
+        assertEquals(full.toString(), failure.getFile());
     }
 
     @Test

@@ -133,8 +133,7 @@ public final class Archive {
             }
             for (final Map.Entry<String, ZipArchiveEntry> entry : layout.files.entrySet()) {
                 final Path target = directory.resolve(Utf8Paths.of(entry.getKey()));
-                try (OutputStream out =
-                        Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
+                try (OutputStream out = new LocalFile(target, StandardOpenOption.CREATE_NEW)) {
                     copy(zip, entry.getValue(), out);
                 }
                 Files.setPosixFilePermissions(

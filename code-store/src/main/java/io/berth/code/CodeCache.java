@@ -130,6 +130,22 @@ public final class CodeCache {
         return bytes;
     }
 
+    /** Deletes the code that no sandbox uses, and what an earlier process has left. */
+    public void evictUnused() throws IOException {
+        if (!Files.isWritable(directory)) {
+            return;
+        }
+        prepare();
+        final List<Tree> unused;
+        synchronized (this) {
+            unused = trees.values().stream().filter(tree -> tree.users == 0).toList();
+            unused.forEach(this::forget);
+        }
+        for (final Tree tree : unused) {
+            FileTrees.delete(tree.path);
+        }
+    }
+
     private Manifest manifest(final String tenant, final String digest) throws IOException {
         if (tenant.isEmpty() || !Sha256.isDigest(digest)) {
             throw new IOException("its code is not named by a tenant and the digest of a manifest");
@@ -177,6 +193,21 @@ public final class CodeCache {
     }
 
     private Path load(final Tree tree) throws IOException {
+        try {
+            return fetchAndUnpack(tree);
+        } catch (final FileSystemException local) {
+            // The disk may be smaller than the cache's limit. The next attempt then has more space.
+            evictUnused();
+            throw new IOException(
+                    "the worker cannot write the code to "
+                            + directory
+                            + ": "
+                            + FileTrees.reason(local),
+                    local);
+        }
+    }
+
+    private Path fetchAndUnpack(final Tree tree) throws IOException {
         prepare();
         final Path zip = Path.of(tree.path + ".zip");
         boolean isWhole = false;

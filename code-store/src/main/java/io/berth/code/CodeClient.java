@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ public final class CodeClient implements CodeSource {
         fromAny(
                 code,
                 node -> {
-                    try (OutputStream out = Files.newOutputStream(file)) {
+                    try (OutputStream out = new LocalFile(file)) {
                         copy(node, code, out, Archive.MOST_BYTES);
                     }
                     return file;
@@ -145,6 +146,8 @@ public final class CodeClient implements CodeSource {
                     node = next(failures.keySet())) {
                 try {
                     return question.ask(node);
+                } catch (final FileSystemException local) {
+                    throw local; // No other node can help with that.
                 } catch (final IOException e) {
                     failures.put(node.address(), e);
                     onFailure(node, e);

@@ -8,7 +8,11 @@ public interface CodeSource {
     /** A document of at most {@link Manifest#MOST_BYTES}. */
     byte[] get(String tenant, String digest) throws IOException;
 
-    /** Writes an archive or a document to a file, which is of no use after a failure. */
+    /**
+     * Writes an archive or a document to a file, which is of no use after a failure.
+     *
+     * @throws java.nio.file.FileSystemException if the file cannot be written.
+     */
     void download(String tenant, String digest, Path file) throws IOException;
 
     /** The manifest that the code of a function names. */

@@ -2,6 +2,9 @@ package io.berth.code;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -30,6 +33,27 @@ public final class FileTrees {
         } catch (final NoSuchFileException e) {
             return List.of();
         }
+    }
+
+    /** The cause of a failure in the words of the operating system, without a path. */
+    public static String reason(final Throwable failure) {
+        if (failure.getCause() instanceof IOException cause) {
+            return reason(cause);
+        }
+        if (!(failure instanceof FileSystemException refusal)) {
+            return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+        }
+        // For these three the JDK has a class in place of a text.
+        if (refusal instanceof AccessDeniedException) {
+            return "Permission denied";
+        }
+        if (refusal instanceof NoSuchFileException) {
+            return "No such file or directory";
+        }
+        if (refusal instanceof FileAlreadyExistsException) {
+            return "File exists";
+        }
+        return refusal.getReason() == null ? refusal.toString() : refusal.getReason();
     }
 
     /** Brings a file, or the names in a directory, to the disk. */

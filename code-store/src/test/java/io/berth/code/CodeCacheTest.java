@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.control.Sha256;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,7 @@ class CodeCacheTest implements CodeSource {
     private volatile CompletableFuture<Void> line = CompletableFuture.completedFuture(null);
     private final Semaphore begun = new Semaphore(0);
     private CodeCache cache;
+    private boolean isDiskFull;
 
     @BeforeEach
     void open() {
@@ -52,6 +54,9 @@ class CodeCacheTest implements CodeSource {
         downloads.incrementAndGet();
         begun.release();
         line.join();
+        if (isDiskFull) {
+            throw new FileSystemException(file.toString(), null, "No space left on device");
+        }
         Files.write(file, get(tenant, digest));
     }
 
@@ -125,6 +130,20 @@ class CodeCacheTest implements CodeSource {
         put(away);
 
         assertEquals(List.of(acquire(digest).directory()), FileTrees.list(dir.resolve("cache")));
+    }
+
+    @Test
+    void shouldNameItsDirectoryAndEvictUnusedCodeIfTheDiskIsFull() throws IOException {
+        final CodeCache.Code used = acquire(deploy("a"));
+        acquire(deploy("b")).close();
+        isDiskFull = true;
+        assertEquals(
+                "the worker cannot write the code to "
+                        + dir.resolve("cache")
+                        + ": No space left on device",
+                assertThrows(IOException.class, () -> acquire(deploy("c"))).getMessage());
+        assertEquals(List.of(used.directory()), FileTrees.list(dir.resolve("cache")));
+        assertEquals(ONE_FILE, cache.bytes());
     }
 
     @Test
