@@ -23,12 +23,15 @@ record HostCgroups(Path proc, String systemctl) {
     static final HostCgroups REAL = new HostCgroups(Path.of("/proc"), "systemctl");
     private static final Pattern UNIT_OF_USER = Pattern.compile(".*/user@(\\d+)\\.service/.+");
     private static final List<String> NEEDED = List.of("memory", "pids");
-    private static final String UNIFIED = "";
+    static final String UNIFIED = "";
 
     /**
      * @param root the cgroup that shows at the mount point.
      */
     record Hierarchy(Path root, Path mountPoint, List<String> controllers) {}
+
+    /** The cgroup of this process in one hierarchy. */
+    record Place(Path directory, Path mountPoint, boolean isUnified) {}
 
     /**
      * @throws IOException with why there is none.
@@ -73,6 +76,10 @@ record HostCgroups(Path proc, String systemctl) {
     }
 
     private Optional<Path> directoryOf(final String controller) {
+        return placeOf(controller).map(Place::directory);
+    }
+
+    Optional<Place> placeOf(final String controller) {
         for (final String line : KernelFiles.read(proc.resolve("self/cgroup")).lines().toList()) {
             final String[] fields = line.split(":", 3);
             if (List.of(fields[1].split(",")).contains(controller)) {
@@ -82,7 +89,13 @@ record HostCgroups(Path proc, String systemctl) {
                                 mount ->
                                         mount.controllers.contains(controller)
                                                 && own.startsWith(mount.root))
-                        .map(mount -> mount.mountPoint.resolve(mount.root.relativize(own)))
+                        .map(
+                                mount ->
+                                        new Place(
+                                                mount.mountPoint.resolve(
+                                                        mount.root.relativize(own)),
+                                                mount.mountPoint,
+                                                controller.equals(UNIFIED)))
                         .findFirst();
             }
         }

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Files of /proc and of cgroups, which come and go with what they describe. */
-final class KernelFiles {
+public final class KernelFiles {
     private KernelFiles() {}
 
     /** Empty if it can't be read. */
-    static String read(final Path file) {
+    public static String read(final Path file) {
         // Files.readString begins with one byte, and a sysctl answers only the first read.
         try (InputStream stream = new FileInputStream(file.toFile())) {
             final ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -35,8 +35,7 @@ final class KernelFiles {
 
     /** The number that is all of a file, or 0. */
     static long number(final Path file) {
-        final String text = read(file);
-        return text.isEmpty() ? 0 : Long.parseLong(text);
+        return ProcFiles.numbers(read(file), 1)[0];
     }
 
     /**
