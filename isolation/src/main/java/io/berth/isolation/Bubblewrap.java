@@ -15,11 +15,20 @@ final class Bubblewrap implements Confinement {
 
     private final String bwrap = Programs.require("bwrap", "bubblewrap");
     private final GuestFiles files;
+    private final byte[] program = SystemCalls.filter();
     private final Path filter;
 
     Bubblewrap(final GuestFiles files, final Path workspace) throws IOException {
         this.files = files;
-        filter = Files.write(workspace.resolve("seccomp"), SystemCalls.filter());
+        filter = workspace.resolve("seccomp");
+    }
+
+    /** Writes it for the first guest, and again if it was deleted or the disk was full. */
+    private synchronized Path filter() throws IOException {
+        if (filter.toFile().length() != program.length) {
+            Files.write(filter, program);
+        }
+        return filter;
     }
 
     @Override
@@ -48,7 +57,7 @@ final class Bubblewrap implements Confinement {
                 becomeUser.formatted(user),
                 "/bin/sh -s",
                 "3>" + Programs.quote(PidFile.in(directory).file()),
-                "4<" + Programs.quote(filter));
+                "4<" + Programs.quote(filter()));
     }
 
     private static List<String> mounts(final List<GuestFiles.Entry> entries) {

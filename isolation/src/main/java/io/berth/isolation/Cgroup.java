@@ -10,6 +10,12 @@ import java.util.concurrent.TimeUnit;
 abstract class Cgroup implements Limits {
     static final String PROCESSES = "cgroup.procs";
 
+    /** Null unless this is a guest's cgroup and the host nests those. */
+    FairGroups groups;
+
+    /** The guest's place in {@link #groups}; null until it has one. */
+    FairGroups.Seat seat;
+
     /** One in each hierarchy. */
     abstract List<Path> directories();
 
@@ -20,16 +26,34 @@ abstract class Cgroup implements Limits {
     /** Makes the child for all guests, which weighs less than the worker. */
     abstract Limits.Factory createForGuests(String name, long maxTasks) throws IOException;
 
-    /** Makes it. Nothing stays if that fails. */
+    /**
+     * Makes it. Nothing stays if that fails.
+     *
+     * @param ofTasks null if the directory that counts its tasks is created later.
+     */
     final void create(final Path ofTasks, final long maxTasks) throws IOException {
         try {
             for (final Path directory : directories()) {
                 Files.createDirectories(directory);
             }
-            KernelFiles.write(ofTasks.resolve("pids.max"), maxTasks);
+            if (ofTasks != null) {
+                KernelFiles.write(ofTasks.resolve("pids.max"), maxTasks);
+            }
         } catch (final IOException refused) {
-            directories().forEach(directory -> directory.toFile().delete());
+            abandon();
             throw refused;
+        }
+    }
+
+    /** Removes one that holds no process. */
+    final void abandon() {
+        directories().forEach(directory -> directory.toFile().delete());
+        leaveGroups();
+    }
+
+    private void leaveGroups() {
+        if (seat != null) {
+            groups.leave(seat);
         }
     }
 
@@ -58,5 +82,6 @@ abstract class Cgroup implements Limits {
                         return directory.toFile().delete() || !Files.exists(directory);
                     });
         }
+        leaveGroups();
     }
 }

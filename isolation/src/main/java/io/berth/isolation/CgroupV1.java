@@ -1,20 +1,31 @@
 package io.berth.isolation;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A cgroup of version 1: a directory for each controller. */
+/**
+ * A cgroup of version 1: a directory for each controller. Only the hierarchy with the controller
+ * cpu nests guests by tenant and function.
+ */
 final class CgroupV1 extends Cgroup {
-    static final List<String> CONTROLLERS = List.of("memory", "pids", "cpu", "freezer");
+    static final List<String> CONTROLLERS = List.of("memory", "pids", "cpu", "cpuacct", "freezer");
 
     /** A group's weight is spread over the processors: on each, half that of a worker's thread. */
     static final int SHARES_OF_GUESTS = 512 * Runtime.getRuntime().availableProcessors();
 
     private final Map<String, Path> byController;
+
+    /** The controllers that are mounted with cpu, for a guest that {@link #assign} completes. */
+    private final List<String> nested = new ArrayList<>();
+
+    private String name;
 
     /**
      * @param byController has memory and pids at least.
@@ -41,8 +52,43 @@ final class CgroupV1 extends Cgroup {
     @Override
     Limits.Factory createForGuests(final String name, final long maxTasks) throws IOException {
         final CgroupV1 guests = child(name, maxTasks);
-        guests.weigh(SHARES_OF_GUESTS);
-        return guest -> guests.child(guest, MAX_TASKS);
+        if (!sharesProcessor()) {
+            return guest -> guests.child(guest, MAX_TASKS);
+        }
+        KernelFiles.write(guests.file("cpu.shares"), SHARES_OF_GUESTS);
+        final FairGroups fair = new FairGroups(guests.byController.get("cpu"), CgroupV1::weigh);
+        return guest -> guests.unassigned(guest, fair);
+    }
+
+    /** A guest whose directory in the hierarchy of cpu is created when its function is known. */
+    private CgroupV1 unassigned(final String name, final FairGroups fair) throws IOException {
+        final CgroupV1 guest = new CgroupV1(new TreeMap<>());
+        guest.groups = fair;
+        guest.name = name;
+        byController.forEach(
+                (controller, directory) -> {
+                    if (directory.equals(byController.get("cpu"))) {
+                        guest.nested.add(controller);
+                    } else {
+                        guest.byController.put(controller, directory.resolve(name));
+                    }
+                });
+        guest.create(guest.byController.get("pids"), MAX_TASKS);
+        return guest;
+    }
+
+    @Override
+    public String assign(final GuestSpec spec, final long pid) throws IOException {
+        if (groups == null) {
+            return "";
+        }
+        seat = groups.take(spec);
+        final Path directory = Files.createDirectory(seat.directory().resolve(name));
+        nested.forEach(controller -> byController.put(controller, directory));
+        if (nested.contains("pids")) {
+            KernelFiles.write(file("pids.max"), MAX_TASKS);
+        }
+        return join(directory);
     }
 
     private CgroupV1 child(final String name, final long maxTasks) throws IOException {
@@ -53,22 +99,35 @@ final class CgroupV1 extends Cgroup {
         return child;
     }
 
-    private void weigh(final long shares) throws IOException {
-        if (sharesProcessor()) {
-            KernelFiles.write(file("cpu.shares"), shares);
-        }
+    private static void weigh(final Path group, final long memoryBytes) throws IOException {
+        KernelFiles.write(group.resolve("cpu.shares"), memoryBytes >> 20);
     }
 
     private Path file(final String name) {
         return byController.get(name.substring(0, name.indexOf('.'))).resolve(name);
     }
 
-    /** A thread that moves itself spares the kernel a lock that takes milliseconds. */
     @Override
     public String joinScript() {
-        return directories().stream()
-                .map(directory -> "echo 0 >" + Programs.quote(directory.resolve("tasks")) + "\n")
-                .collect(Collectors.joining());
+        return directories().stream().map(CgroupV1::join).collect(Collectors.joining());
+    }
+
+    /** A thread that moves itself spares the kernel a lock that takes milliseconds. */
+    private static String join(final Path directory) {
+        return "echo 0 >" + Programs.quote(directory.resolve("tasks")) + "\n";
+    }
+
+    @Override
+    public Optional<CpuCounter> cpuCounter(final Path proc) {
+        return Optional.ofNullable(byController.get("cpuacct"))
+                .map(
+                        directory ->
+                                new CgroupCounter(
+                                        () ->
+                                                KernelFiles.number(
+                                                        directory.resolve("cpuacct.usage")),
+                                        directory.resolve("tasks"),
+                                        proc));
     }
 
     @Override
@@ -78,7 +137,9 @@ final class CgroupV1 extends Cgroup {
         KernelFiles.write(file("memory.swappiness"), 0);
         // Inherited: where the killer is off, a guest would hang at its limit.
         KernelFiles.write(file("memory.oom_control"), 0);
-        weigh(bytes >> 20);
+        if (sharesProcessor()) {
+            weigh(byController.get("cpu"), bytes);
+        }
     }
 
     @Override

@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A cgroup of version 2. */
-final class CgroupV2 extends Cgroup {
+/**
+ * A cgroup of version 2. Moving a process between two of them can take milliseconds. So a spare
+ * guest waits in groups that become those of its function, if that has no other guest.
+ */
+final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
     /** Where the worker moves: a cgroup that gives controllers to children may hold no process. */
     static final String LEAF = "berth-main";
 
@@ -19,8 +23,8 @@ final class CgroupV2 extends Cgroup {
     private static final long BYTES_PER_WEIGHT = 4 << 20;
     private static final int MOVES = 10;
 
-    private final Path directory;
     private final boolean hasCpu;
+    private Path directory;
 
     CgroupV2(final Path directory, final boolean hasCpu) {
         this.directory = directory;
@@ -48,11 +52,40 @@ final class CgroupV2 extends Cgroup {
         if (Files.exists(directory.resolve("cgroup.type"))) {
             vacate();
         } else {
-            enableControllers();
+            prepare(directory);
         }
-        final CgroupV2 guests = child(name, maxTasks);
-        guests.enableControllers();
-        return guest -> guests.child(guest, MAX_TASKS);
+        final CgroupV2 guests = new CgroupV2(directory.resolve(name), hasCpu);
+        guests.create(guests.directory, maxTasks);
+        prepare(guests.directory);
+        final FairGroups fair = new FairGroups(guests.directory, this);
+        return guest -> guest(fair, fair.reserve(), guest);
+    }
+
+    private CgroupV2 guest(final FairGroups fair, final FairGroups.Seat taken, final String name)
+            throws IOException {
+        final CgroupV2 guest = new CgroupV2(taken.directory().resolve(name), hasCpu);
+        guest.groups = fair;
+        guest.seat = taken;
+        guest.create(guest.directory, MAX_TASKS);
+        return guest;
+    }
+
+    @Override
+    public String assign(final GuestSpec spec, final long pid) throws IOException {
+        if (!groups.claim(seat, spec)) {
+            final CgroupV2 moved =
+                    guest(groups, groups.take(spec), directory.getFileName().toString());
+            try {
+                KernelFiles.write(moved.directory.resolve(PROCESSES), pid);
+            } catch (final IOException refused) {
+                moved.abandon();
+                throw refused;
+            }
+            abandon();
+            directory = moved.directory;
+            seat = moved.seat;
+        }
+        return "";
     }
 
     private void vacate() throws IOException {
@@ -62,7 +95,7 @@ final class CgroupV2 extends Cgroup {
                 for (final String pid : KernelFiles.words(directory.resolve(PROCESSES))) {
                     KernelFiles.write(leaf.resolve(PROCESSES), pid);
                 }
-                enableControllers();
+                prepare(directory);
                 break;
             } catch (final IOException processCameOrWent) {
                 if (move == MOVES) {
@@ -76,16 +109,30 @@ final class CgroupV2 extends Cgroup {
         }
     }
 
-    private void enableControllers() throws IOException {
+    @Override
+    public void prepare(final Path group) throws IOException {
         KernelFiles.write(
-                directory.resolve("cgroup.subtree_control"),
-                "+memory +pids" + (hasCpu ? " +cpu" : ""));
+                group.resolve("cgroup.subtree_control"), "+memory +pids" + (hasCpu ? " +cpu" : ""));
     }
 
-    private CgroupV2 child(final String name, final long maxTasks) throws IOException {
-        final CgroupV2 child = new CgroupV2(directory.resolve(name), hasCpu);
-        child.create(child.directory, maxTasks);
-        return child;
+    @Override
+    public void weigh(final Path group, final long memoryBytes) throws IOException {
+        if (hasCpu) {
+            KernelFiles.write(
+                    group.resolve("cpu.weight"),
+                    Math.max(1, Math.min(MAX_WEIGHT, memoryBytes / BYTES_PER_WEIGHT)));
+        }
+    }
+
+    /** The kernel counts CPU time even without the controller cpu. */
+    @Override
+    public Optional<CpuCounter> cpuCounter(final Path proc) {
+        final Path stat = directory.resolve("cpu.stat");
+        return Optional.of(
+                new CgroupCounter(
+                        () -> KernelFiles.field(KernelFiles.words(stat), "usage_usec") * 1_000,
+                        directory.resolve("cgroup.threads"),
+                        proc));
     }
 
     @Override
@@ -98,11 +145,7 @@ final class CgroupV2 extends Cgroup {
         KernelFiles.write(directory.resolve("memory.max"), bytes);
         KernelFiles.writeIfThere(directory.resolve("memory.swap.max"), 0);
         KernelFiles.writeIfThere(directory.resolve("memory.oom.group"), 1);
-        if (hasCpu) {
-            KernelFiles.write(
-                    directory.resolve("cpu.weight"),
-                    Math.max(1, Math.min(MAX_WEIGHT, bytes / BYTES_PER_WEIGHT)));
-        }
+        weigh(directory, bytes);
     }
 
     @Override

@@ -3,7 +3,10 @@ package io.berth.isolation;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 
-/** A program in a sandbox, with every process that it starts. Thread safe; no method waits. */
+/**
+ * A program in a sandbox, with every process that it starts. Thread safe; no method waits unless it
+ * says so.
+ */
 public interface Guest {
     /**
      * Standard output and error. {@code available()} counts all that was written so far, also after
@@ -22,6 +25,15 @@ public interface Guest {
 
     /** Lets it run again. Costs nothing if it is not frozen. */
     void thaw();
+
+    /** Whether it was asked to freeze and not thawed since, even on a host that cannot freeze. */
+    boolean isFrozen();
+
+    /**
+     * The CPU time of all its processes so far, including those that have exited. It never
+     * decreases. This method reads files, so it does not belong on the path of a call.
+     */
+    CpuTime cpuTime();
 
     /** The most memory that it was seen to use, or 0 if the host does not tell. */
     long peakMemoryBytes();

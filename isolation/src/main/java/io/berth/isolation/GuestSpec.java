@@ -14,13 +14,17 @@ import java.util.Map;
  * @param readOnly further files and directories, which it sees under the same names. They and the
  *     code must be readable for every user; the directories above them need not be.
  * @param memoryMb its limit, from which its share of the processor and its /tmp follow.
+ * @param tenant any text. Guests with the same tenant have one share of the CPU between them.
+ * @param function any text. Within a tenant, guests with the same function have one share.
  */
 public record GuestSpec(
         List<String> command,
         Map<String, String> environment,
         Path code,
         List<Path> readOnly,
-        int memoryMb) {
+        int memoryMb,
+        String tenant,
+        String function) {
     public GuestSpec {
         command = List.copyOf(command);
         environment = Map.copyOf(environment);

@@ -34,12 +34,14 @@ final class HostGuest implements Guest {
     private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<GuestEnd> end = new CompletableFuture<>();
     private final AtomicLong peak = new AtomicLong();
+    private final String affinity = ProcFiles.affinity(ProcFiles.PROC);
     private Limits limits;
     private Network.Port port;
     private OutputPipe pipe;
     private Process process;
     private volatile Consumer<Channel> connections = Channel::close;
-    private boolean frozen;
+    private GuestCpu cpu;
+    private volatile boolean frozen;
     private boolean ending;
 
     HostGuest(final HostLauncher.Parts parts, final long serial, final Executor threads)
@@ -47,7 +49,7 @@ final class HostGuest implements Guest {
         this.parts = parts;
         this.serial = serial;
         this.threads = threads;
-        directory = Files.createDirectory(parts.workspace().resolve(Long.toString(serial)));
+        directory = parts.workspace().createPart(Long.toString(serial));
         try {
             limits = parts.limits().create(Long.toString(serial));
             port = parts.network().attach(serial, this::accept);
@@ -60,15 +62,21 @@ final class HostGuest implements Guest {
                                     + "printf '\\0' >&2; exec 2>&1; read -r _; . "
                                     + Programs.quote(directory.resolve("start")),
                             pipe == null ? Redirect.PIPE : Redirect.to(pipe.file()));
+            cpu = new GuestCpu(parts.ledger(), process.pid());
         } catch (final IOException | RuntimeException failed) {
             discard();
             throw failed;
         }
     }
 
-    /** Whether it can still be started. */
+    /**
+     * Whether it can still be started. It must not keep CPUs that the worker has given up since.
+     */
     boolean isWaiting() {
-        return process.isAlive() && port.isUp().getAsBoolean();
+        return process.isAlive()
+                && port.isUp().getAsBoolean()
+                && Files.isDirectory(directory)
+                && affinity.equals(ProcFiles.affinity(ProcFiles.PROC));
     }
 
     void start(final GuestSpec spec, final Consumer<Channel> accepted) throws IOException {
@@ -82,8 +90,10 @@ final class HostGuest implements Guest {
                             parts.confinement().hasNamespaces() && !limits.countsTasks());
             Files.writeString(
                     directory.resolve("start"),
-                    parts.confinement().startScript(spec, serial, directory));
+                    limits.assign(spec, process.pid())
+                            + parts.confinement().startScript(spec, serial, directory));
             limits.limitMemory(spec.memoryBytes());
+            cpu.start(limits.cpuCounter(ProcFiles.PROC));
         } catch (final IOException | RuntimeException failed) {
             discard();
             throw failed;
@@ -125,6 +135,7 @@ final class HostGuest implements Guest {
         // It outlives a launching program that was killed from outside.
         PidFile.in(directory).process().ifPresent(ProcessHandle::destroyForcibly);
         peakMemoryBytes();
+        cpu.finish();
         final int status = process.exitValue();
         if (status != 0 && limits.ranOutOfMemory()) {
             release(new GuestEnd(GuestEnd.Cause.OUT_OF_MEMORY, GuestEnd.SIGKILL));
@@ -139,6 +150,8 @@ final class HostGuest implements Guest {
 
     /** The first process inside may not be there yet. The one outside ends after all of them. */
     private void killUntilGone() {
+        // Without a cgroup, the time of processes that die with their namespace is lost.
+        cpu.read();
         for (int kills = 0; process.isAlive(); kills++) {
             PidFile.in(directory).unchecked().ifPresent(ProcessHandle::destroyForcibly);
             if (kills >= KILLS_FROM_INSIDE) {
@@ -223,6 +236,16 @@ final class HostGuest implements Guest {
     @Override
     public void thaw() {
         setFrozen(false);
+    }
+
+    @Override
+    public boolean isFrozen() {
+        return frozen;
+    }
+
+    @Override
+    public CpuTime cpuTime() {
+        return cpu.read();
     }
 
     @Override

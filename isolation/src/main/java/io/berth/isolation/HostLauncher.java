@@ -28,6 +28,7 @@ final class HostLauncher implements Launcher {
     private final IsolationSettings settings;
     private final Consumer<String> warnings;
     private final List<Protection> protections = new ArrayList<>();
+    private final CpuLedger ledger = new CpuLedger();
 
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(
@@ -36,7 +37,9 @@ final class HostLauncher implements Launcher {
                     Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     private Workspace workspace;
     private Limits.Factory limits = name -> new WatchedLimits();
+    private boolean areGuestsNiced = true;
     private Network network;
+    private LauncherKind chosen;
     private Parts parts;
     private HostGuests guests;
 
@@ -45,7 +48,8 @@ final class HostLauncher implements Launcher {
             Confinement confinement,
             Network network,
             Limits.Factory limits,
-            Path workspace,
+            Workspace workspace,
+            CpuLedger ledger,
             URI frontEnd,
             Consumer<String> warnings) {
         String codePath(final Path code) {
@@ -82,13 +86,14 @@ final class HostLauncher implements Launcher {
             workspace = new Workspace(directory, own.directories());
             if (useCgroups) {
                 limits = own.createForGuests(workspace.name(), HostCgroups.REAL.maxTasks(own));
+                areGuestsNiced = false;
             }
             final String found = "cgroups v" + own.version();
             return own.sharesProcessor()
                     ? new Protection("sandbox limits", found, "")
                     : new Protection(
                             "sandbox limits",
-                            found + " without shares of the processor",
+                            found + " without fair shares of the CPU",
                             "delegate the controller cpu as well");
         } catch (final IOException none) {
             if (workspace == null) {
@@ -97,7 +102,7 @@ final class HostLauncher implements Launcher {
             return isLinux()
                     ? new Protection(
                             "sandbox limits",
-                            "memory is only checked at intervals, and the processor is not shared by it: "
+                            "memory is only checked at intervals, and the CPU is not shared fairly between tenants: "
                                     + none.getMessage(),
                             DELEGATE)
                     : new Protection(
@@ -152,10 +157,17 @@ final class HostLauncher implements Launcher {
                         confinement,
                         network,
                         limits,
-                        workspace.directory(),
+                        workspace,
+                        ledger,
                         settings.frontEnd(),
                         warnings);
         guests = new HostGuests(parts);
+        chosen = kind;
+        check();
+    }
+
+    @Override
+    public void check() throws IOException {
         final Guest trial =
                 launch(
                         new GuestSpec(
@@ -163,11 +175,13 @@ final class HostLauncher implements Launcher {
                                 Map.of(),
                                 Path.of("/usr"),
                                 List.of(),
-                                TRIAL_MEMORY_MB),
+                                TRIAL_MEMORY_MB,
+                                "",
+                                ""),
                         Channel::close);
-        Programs.await(kind.toString(), trial.end()::isDone);
+        Programs.await(chosen.toString(), trial.end()::isDone);
         if (trial.end().join().number() != 0) {
-            throw new IOException(kind + " fails (" + Programs.said(trial.output()) + ")");
+            throw new IOException(chosen + " fails (" + Programs.said(trial.output()) + ")");
         }
     }
 
@@ -215,6 +229,11 @@ final class HostLauncher implements Launcher {
     public Guest launch(final GuestSpec spec, final Consumer<Channel> connections)
             throws IOException {
         return guests.launch(spec, connections);
+    }
+
+    @Override
+    public LauncherCpu cpuTime() {
+        return ledger.total(parts.network().cpuNs(), areGuestsNiced);
     }
 
     private void closeGuests() {

@@ -30,6 +30,19 @@ public interface Launcher extends AutoCloseable {
      */
     Guest launch(GuestSpec spec, Consumer<Channel> connections) throws IOException;
 
+    /**
+     * The CPU time of its guests and helper programs so far. A running guest counts as of the last
+     * call of its {@link Guest#cpuTime}. This method reads files.
+     */
+    LauncherCpu cpuTime();
+
+    /**
+     * Runs a guest that does nothing, and blocks until it has ended.
+     *
+     * @throws IOException with one line that says why the host cannot run it.
+     */
+    void check() throws IOException;
+
     /** Ends all guests, and waits until all that was made for them is removed. */
     @Override
     void close();

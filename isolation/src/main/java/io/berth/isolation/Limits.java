@@ -1,6 +1,8 @@
 package io.berth.isolation;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** Holds one guest to its memory, its processes and its share of the processor. */
 interface Limits {
@@ -18,6 +20,14 @@ interface Limits {
     /** Whether the kernel counts the guest's tasks against {@link #MAX_TASKS}. */
     boolean countsTasks();
 
+    /**
+     * Puts the waiting shell among the guests of its tenant and function.
+     *
+     * @return commands that the shell must run before it starts the guest.
+     */
+    String assign(GuestSpec spec, long pid) throws IOException;
+
+    /** Call it after {@link #assign}. */
     void limitMemory(long bytes) throws IOException;
 
     /** Waits until the process has ended, or has to be ended for its memory. */
@@ -26,6 +36,9 @@ interface Limits {
     boolean ranOutOfMemory();
 
     long peakMemoryBytes();
+
+    /** Empty if the limits do not count CPU time. Call it after {@link #assign}. */
+    Optional<CpuCounter> cpuCounter(Path proc);
 
     void setFrozen(boolean frozen) throws IOException;
 

@@ -42,6 +42,11 @@ interface Network extends AutoCloseable {
 
     Protection protection();
 
+    /** The CPU time of the program that currently forwards the guests' packets. Does not wait. */
+    default long cpuNs() {
+        return 0;
+    }
+
     @Override
     void close();
 

@@ -35,7 +35,7 @@ final class PrivateNetwork implements Network {
     private final EventLoop loop;
     private final String ip = Programs.require("ip", "iproute2");
     private final String unshare = Programs.require("unshare", "util-linux");
-    private Router router;
+    private volatile Router router;
 
     PrivateNetwork(final IsolationSettings settings, final Path directory, final EventLoop loop)
             throws IOException {
@@ -105,6 +105,11 @@ final class PrivateNetwork implements Network {
                                         : "[" + Family.IPV6.host + "]")
                 .map(host -> url.toString().replaceFirst(Pattern.quote(url.getHost()), host))
                 .orElse(url.toString());
+    }
+
+    @Override
+    public long cpuNs() {
+        return router.uplinkCpuNs();
     }
 
     @Override

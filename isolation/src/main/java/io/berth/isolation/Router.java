@@ -165,6 +165,10 @@ final class Router implements AutoCloseable {
         return holder.isAlive();
     }
 
+    long uplinkCpuNs() {
+        return uplink == null ? 0 : uplink.cpuNs();
+    }
+
     List<Family> families() {
         return families;
     }

@@ -31,7 +31,7 @@ final class Uplink implements AutoCloseable {
     private final List<String> command = new ArrayList<>();
     private final PidFile pidFile;
 
-    private Process process;
+    private volatile Process process;
     private boolean closed;
 
     /**
@@ -101,6 +101,10 @@ final class Uplink implements AutoCloseable {
 
     String name() {
         return name;
+    }
+
+    long cpuNs() {
+        return ProcFiles.stat(ProcFiles.PROC.resolve(Long.toString(process.pid()))).ownNs();
     }
 
     /** Empty if there is nothing better. */

@@ -1,8 +1,9 @@
 package io.berth.isolation;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Limits on a host without cgroups: a lower priority, and memory that is looked at in /proc. */
 final class WatchedLimits implements Limits {
@@ -24,6 +25,16 @@ final class WatchedLimits implements Limits {
     }
 
     @Override
+    public String assign(final GuestSpec spec, final long pid) {
+        return "";
+    }
+
+    @Override
+    public Optional<CpuCounter> cpuCounter(final Path proc) {
+        return Optional.empty();
+    }
+
+    @Override
     public void limitMemory(final long bytes) {
         limit = bytes;
     }
@@ -34,7 +45,7 @@ final class WatchedLimits implements Limits {
                 !ranOutOfMemory() && !Programs.awaitExit(process, INTERVAL_MS);
                 turn++) {
             if (!idle || turn % INTERVALS_WHILE_IDLE == 0) {
-                final List<Path> family = family(process.pid());
+                final Set<Path> family = ProcessTree.walk(ProcFiles.PROC, process.pid()).keySet();
                 final long resident = family.stream().mapToLong(WatchedLimits::resident).sum();
                 peak =
                         Math.max(
@@ -46,17 +57,6 @@ final class WatchedLimits implements Limits {
                                                 .sum());
             }
         }
-    }
-
-    private static List<Path> family(final long pid) {
-        final List<Path> family = new ArrayList<>(List.of(Path.of("/proc/" + pid)));
-        for (int i = 0; i < family.size(); i++) {
-            for (final Path thread : KernelFiles.list(family.get(i).resolve("task"))) {
-                KernelFiles.words(thread.resolve("children"))
-                        .forEach(child -> family.add(Path.of("/proc", child)));
-            }
-        }
-        return family;
     }
 
     private static long resident(final Path process) {

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,21 +20,36 @@ import java.util.concurrent.TimeUnit;
  */
 final class Workspace implements AutoCloseable {
     private static final String PREFIX = "berth-sandboxes-";
+    private static final FileAttribute<?> OWNER_ONLY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path directory;
+    private final List<String> cgroups;
     private final Process sweeper;
 
     /**
-     * @param cgroups in each of them the launcher may make a child of this workspace's name.
+     * @param ownCgroups in each of them the launcher may make a child of this workspace's name.
      */
-    Workspace(final Path parent, final Collection<Path> cgroups) throws IOException {
+    Workspace(final Path parent, final Collection<Path> ownCgroups) throws IOException {
         Files.createDirectories(parent);
         directory = Files.createTempDirectory(parent.toRealPath(), PREFIX);
-        owner(directory).write(ProcessHandle.current().pid());
-        Files.write(
-                directory.resolve("cgroups"),
-                cgroups.stream().map(cgroup -> cgroup.resolve(name()).toString()).toList());
+        cgroups = ownCgroups.stream().map(cgroup -> cgroup.resolve(name()).toString()).toList();
+        describe();
         sweeper = startSweeper(directory);
+    }
+
+    private void describe() throws IOException {
+        owner(directory).write(ProcessHandle.current().pid());
+        Files.write(directory.resolve("cgroups"), cgroups);
+    }
+
+    /** Creates a directory in the workspace, and the workspace too if somebody has deleted it. */
+    synchronized Path createPart(final String name) throws IOException {
+        if (owner(directory).file().toFile().length() == 0) {
+            Files.createDirectories(directory, OWNER_ONLY);
+            describe();
+        }
+        return Files.createDirectory(directory.resolve(name));
     }
 
     /** Sweeps the workspaces of workers that have ended. */

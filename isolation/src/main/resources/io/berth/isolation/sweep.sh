@@ -14,7 +14,9 @@ remove_cgroups() {
   left=0
   while IFS= read -r parent; do
     [ -d "$parent" ] || continue
-    for cgroup in "$parent"/*/; do
+    # Sandboxes, functions and tenants, deepest first. Some hierarchies have only the last level.
+    set -- "$parent"/*/*/*/ "$parent"/*/*/ "$parent"/*/
+    for cgroup; do
       while read -r pid; do
         # 0 stands for a process of another pid namespace.
         [ "$pid" = 0 ] || kill -s KILL "$pid"
@@ -22,7 +24,7 @@ remove_cgroups() {
       # In version 1 a frozen process does not die.
       [ ! -e "$cgroup/freezer.state" ] || echo THAWED >"$cgroup/freezer.state"
     done
-    rmdir "$parent"/*/ "$parent"
+    rmdir "$@" "$parent"
     [ ! -d "$parent" ] || left=1
   done
   return "$left"

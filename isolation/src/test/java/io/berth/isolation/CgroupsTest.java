@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Against directories that are laid out as the kernel's are. */
 class CgroupsTest {
     private static final String UNIT = "cgroup/system.slice/berth-worker.service/";
+    private static final String GUEST = UNIT + "all/tenant-1/function-2/1/";
     private static final String SELF = Long.toString(ProcessHandle.current().pid());
 
     @TempDir Path root;
@@ -45,9 +46,10 @@ class CgroupsTest {
         put(UNIT + "pids.max", "5000");
         final Cgroup own = host.find();
         final Limits guest = own.createForGuests("all", host.maxTasks(own)).create("1");
+        guest.assign(FairGroupsTest.spec("a", "f", 256), 77);
         for (final String optional :
                 List.of("memory.swap.max", "memory.oom.group", "cgroup.freeze")) {
-            put(UNIT + "all/1/" + optional, "");
+            put(GUEST + optional, "");
         }
         guest.limitMemory(256 << 20);
         guest.setFrozen(true);
@@ -61,23 +63,44 @@ class CgroupsTest {
                 List.of("+memory +pids +cpu", "2500", ""),
                 get(UNIT + "all/", "cgroup.subtree_control pids.max cgroup.procs"));
         assertEquals(
+                List.of("+memory +pids +cpu", "", "+memory +pids +cpu", "64"),
+                get(
+                        UNIT + "all/tenant-1/",
+                        "cgroup.subtree_control cpu.weight function-2/cgroup.subtree_control function-2/cpu.weight"));
+        assertEquals(
                 List.of("268435456", "0", "1", "64", "1024", "1", "0"),
                 get(
-                        UNIT + "all/1/",
+                        GUEST,
                         "memory.max memory.swap.max memory.oom.group cpu.weight pids.max cgroup.freeze cgroup.procs"));
     }
 
     @Test
     void shouldReadWhatTheKernelCounts() throws IOException {
         final Limits guest = host.find().createForGuests("all", 10).create("1");
-        put(UNIT + "all/1/memory.events", "max 7\noom 1\noom_kill 0");
-        put(UNIT + "all/1/memory.current", "5");
+        put(GUEST + "memory.events", "max 7\noom 1\noom_kill 0");
+        put(GUEST + "memory.current", "5");
         assertFalse(guest.ranOutOfMemory());
         assertEquals(5, guest.peakMemoryBytes());
-        put(UNIT + "all/1/memory.events", "max 7\noom 1\noom_kill 2\noom_group_kill 0");
-        put(UNIT + "all/1/memory.peak", "9");
+        put(GUEST + "memory.events", "max 7\noom 1\noom_kill 2\noom_group_kill 0");
+        put(GUEST + "memory.peak", "9");
         assertTrue(guest.ranOutOfMemory());
         assertEquals(9, guest.peakMemoryBytes());
+        put(GUEST + "cpu.stat", "usage_usec 8\nuser_usec 5");
+        assertCounts(guest, GUEST + "cgroup.threads");
+    }
+
+    @Test
+    void shouldMoveASpareGuestToTheGroupThatItsFunctionHasAlready() throws IOException {
+        final Limits.Factory guests = host.find().createForGuests("all", 10);
+        guests.create("1").assign(FairGroupsTest.spec("a", "f", 256), 77);
+        final Limits second = guests.create("2");
+        second.assign(FairGroupsTest.spec("a", "f", 256), 78);
+        second.limitMemory(256 << 20);
+        assertEquals(
+                List.of("", "78", "1024", "268435456"),
+                get(
+                        UNIT + "all/tenant-1/function-2/",
+                        "1/cgroup.procs 2/cgroup.procs 2/pids.max 2/memory.max"));
     }
 
     @ParameterizedTest
@@ -145,7 +168,9 @@ class CgroupsTest {
         host.find().createForGuests("all", 10).create("1").limitMemory(1 << 30);
         assertEquals(
                 List.of("+memory +pids", "", ""),
-                get(UNIT, "cgroup.subtree_control berth-main/cpu.weight all/1/cpu.weight"));
+                get(
+                        UNIT,
+                        "cgroup.subtree_control berth-main/cpu.weight all/tenant-1/function-2/1/cpu.weight"));
     }
 
     @Test
@@ -174,13 +199,30 @@ class CgroupsTest {
                 "proc/self/cgroup",
                 "3:memory:/docker/a\n2:pids:/docker/a\n1:cpu,cpuacct:/docker/a\n0::/");
 
-        host.find().createForGuests("all", 10).create("1").limitMemory(256 << 20);
+        final Limits guest = host.find().createForGuests("all", 10).create("1");
+        final String script =
+                guest.joinScript() + guest.assign(FairGroupsTest.spec("a", "f", 256), 77);
+        guest.limitMemory(256 << 20);
+        Programs.run(List.of("sh"), script);
 
+        final String function = "cpu,cpuacct/all/tenant-1/function-2/";
+        assertEquals(List.of("256", "256", "0"), get(function, "cpu.shares 1/cpu.shares 1/tasks"));
         assertEquals(
-                List.of("268435456", "1024", "" + CgroupV1.SHARES_OF_GUESTS, "256"),
+                List.of("268435456", "1024", "" + CgroupV1.SHARES_OF_GUESTS, "0"),
                 get(
                         "",
-                        "memory/all/1/memory.limit_in_bytes pids/all/1/pids.max cpu,cpuacct/all/cpu.shares cpu,cpuacct/all/1/cpu.shares"));
+                        "memory/all/1/memory.limit_in_bytes pids/all/1/pids.max cpu,cpuacct/all/cpu.shares memory/all/1/tasks"));
+        put(function + "1/cpuacct.usage", "8000");
+        assertCounts(guest, function + "1/tasks");
+    }
+
+    private void assertCounts(final Limits guest, final String threadIds) throws IOException {
+        put(threadIds, "41\n42");
+        put("proc/41/schedstat", "6000 900 1");
+        put("proc/42/schedstat", "2000 100 1");
+        final CpuAccount account = new CpuAccount(guest.cpuCounter(host.proc()).orElseThrow(), 0);
+        assertEquals(new CpuTime(8_000, 1_000), account.read(20_000));
+        assertEquals(new CpuTime(8_000, 1_000), account.read(40_000));
     }
 
     private void cgroup(final String directory) throws IOException {

@@ -65,7 +65,13 @@ class LauncherContractTest {
         final Guest missing =
                 scripts.start(
                         new GuestSpec(
-                                List.of("./bootstrap"), Map.of(), scripts.code, List.of(), 64));
+                                List.of("./bootstrap"),
+                                Map.of(),
+                                scripts.code,
+                                List.of(),
+                                64,
+                                "tenant",
+                                "function"));
         assertTrue(Scripts.outputOf(missing).contains("bootstrap"));
         assertEquals(Cause.EXITED, Scripts.endOf(missing).cause());
     }

@@ -143,17 +143,19 @@ class NothingLeftTest {
     /** A cgroup can't go while it has a process, and a mount namespace goes with its last one. */
     private static void awaitOnlyTheSpare(final Path workspace) throws IOException {
         for (final Path parent : madeFor(workspace)) {
+            // On v1 the spare has no group in the hierarchy of cpu yet.
+            final int spares = Files.exists(parent.resolve("cpu.shares")) ? 0 : 1;
             Programs.await(
-                    "one guest in " + parent,
+                    "only the spare guest in " + parent,
                     () ->
                             KernelFiles.list(parent).stream()
                                             .filter(
                                                     path ->
                                                             path.getFileName()
                                                                     .toString()
-                                                                    .matches("\\d+"))
+                                                                    .matches("(tenant-)?\\d+"))
                                             .count()
-                                    == 1);
+                                    == spares);
         }
         for (final ProcessHandle router : Scripts.processesWith("rp_filter")) {
             Programs.await(

@@ -108,7 +108,13 @@ final class Scripts implements AutoCloseable {
     GuestSpec spec(
             final String script, final Map<String, String> environment, final Path... readOnly) {
         return new GuestSpec(
-                List.of("bash", "-c", script), environment, code, List.of(readOnly), MEMORY_MB);
+                List.of("bash", "-c", script),
+                environment,
+                code,
+                List.of(readOnly),
+                MEMORY_MB,
+                "tenant",
+                "function");
     }
 
     Guest start(final String script) throws IOException {

@@ -82,7 +82,9 @@ final class Runtimes {
                     environment,
                     code.directory(),
                     List.of(),
-                    spec.memoryMb());
+                    spec.memoryMb(),
+                    spec.tenant(),
+                    spec.bareName());
         }
         final String className = manifest.handler().split("::", 2)[0];
         if (runtime == FunctionRuntime.JAVA
@@ -90,8 +92,8 @@ final class Runtimes {
             throw new NoEntryPoint(
                     "the code has no class " + className + " at its top, in *.jar or in lib/*.jar");
         }
-        final Installed own =
-                installed.containsKey(runtime) ? installed.get(runtime) : install(runtime);
+        final Installed known = installed.get(runtime);
+        final Installed own = isIntact(known) ? known : install(runtime);
         final String program = own.interpreter.program().toString();
         environment.put("LAMBDA_RUNTIME_DIR", own.bootstrap.toString());
         environment.putIfAbsent(
@@ -122,15 +124,28 @@ final class Runtimes {
                 };
         final List<Path> readOnly = new ArrayList<>(own.interpreter.needs());
         readOnly.add(own.bootstrap);
-        return new GuestSpec(command, environment, code.directory(), readOnly, spec.memoryMb());
+        return new GuestSpec(
+                command,
+                environment,
+                code.directory(),
+                readOnly,
+                spec.memoryMb(),
+                spec.tenant(),
+                spec.bareName());
     }
 
     private static FunctionRuntime offeredAs(final FunctionRuntime runtime) {
         return runtime == FunctionRuntime.HANDLER ? FunctionRuntime.JAVA : runtime;
     }
 
+    /** Somebody may have deleted the files under the running worker. */
+    private static boolean isIntact(final Installed known) {
+        return known != null && Files.isDirectory(known.bootstrap);
+    }
+
     private synchronized Installed install(final FunctionRuntime runtime) throws IOException {
-        if (!installed.containsKey(runtime)) {
+        if (!isIntact(installed.get(runtime))) {
+            installed.remove(runtime);
             final Interpreter interpreter =
                     Interpreter.find(runtime, settings.programs().get(offeredAs(runtime)));
             final Path directory = settings.makeDirectory().resolve("bootstrap-" + runtime.text());

@@ -29,6 +29,11 @@ public record SandboxSpec(
                 command.code());
     }
 
+    /** The tenant of a function that runs in a process, whose code is {@code TENANT/DIGEST}. */
+    public String tenant() {
+        return code.substring(0, code.lastIndexOf('/'));
+    }
+
     /** The name without a published version. */
     public String bareName() {
         return isPublished() ? name.substring(0, name.lastIndexOf(':')) : name;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.isolation.CpuTime;
 import io.berth.isolation.Guest;
 import io.berth.isolation.GuestEnd;
 import io.berth.schemas.protocol.SandboxKind;
@@ -401,6 +402,16 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
     @Override
     public void thaw() {
         isFrozen = false;
+    }
+
+    @Override
+    public boolean isFrozen() {
+        return isFrozen;
+    }
+
+    @Override
+    public CpuTime cpuTime() {
+        return CpuTime.ZERO;
     }
 
     @Override

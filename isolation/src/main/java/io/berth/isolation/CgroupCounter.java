@@ -1,0 +1,34 @@
+package io.berth.isolation;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.function.LongSupplier;
+
+/** Counts the CPU time of a cgroup, which includes that of processes that have exited. */
+final class CgroupCounter implements CpuCounter {
+    private final LongSupplier usageNs;
+    private final Path threadIds;
+    private final Path proc;
+    private long takenNs;
+
+    /**
+     * @param usageNs gives 0 if the file cannot be read.
+     */
+    CgroupCounter(final LongSupplier usageNs, final Path threadIds, final Path proc) {
+        this.usageNs = usageNs;
+        this.threadIds = threadIds;
+        this.proc = proc;
+    }
+
+    @Override
+    public long takeNs() {
+        final long grownNs = Math.max(0, usageNs.getAsLong() - takenNs);
+        takenNs += grownNs;
+        return grownNs;
+    }
+
+    @Override
+    public Collection<Path> threads() {
+        return KernelFiles.words(threadIds).stream().map(proc::resolve).toList();
+    }
+}

@@ -1,0 +1,170 @@
+package io.berth.isolation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The cgroups between that of all guests and that of one guest: one for each tenant, and below it
+ * one for each function. Tenants have equal weights. A function's weight follows the memory of its
+ * largest guest. A group exists while it has a guest. Thread safe.
+ *
+ * <p>Directories are numbered, and no number is used twice. So no user's text is in a path, and a
+ * group that is being removed is never one that a start needs.
+ */
+final class FairGroups {
+    private final Kernel kernel;
+    private final Group root;
+    private Group lastTenant;
+    private long lastNumber;
+
+    /** What differs between the versions of cgroups. */
+    interface Kernel {
+        /** Lets a new group have children. */
+        default void prepare(final Path group) throws IOException {}
+
+        void weigh(Path group, long memoryBytes) throws IOException;
+    }
+
+    private static final class Group {
+        private final Group parent;
+        private final Path directory;
+        private final Map<String, Group> children = new HashMap<>();
+        private final List<Seat> seats = new ArrayList<>();
+
+        /** Null until the group belongs to a tenant or a function. */
+        private String name;
+
+        Group(final Group parent, final Path directory) {
+            this.parent = parent;
+            this.directory = directory;
+        }
+
+        void rename(final String newName) {
+            parent.children.remove(name);
+            name = newName;
+            parent.children.put(name, this);
+        }
+    }
+
+    /** One guest's membership of a function's group. */
+    static final class Seat {
+        private final Group function;
+        private long memoryBytes;
+
+        private Seat(final Group function) {
+            this.function = function;
+            function.seats.add(this);
+            function.parent.seats.add(this);
+        }
+
+        /** The guest's own cgroup belongs into this directory. */
+        Path directory() {
+            return function.directory;
+        }
+    }
+
+    FairGroups(final Path directory, final Kernel kernel) {
+        this.kernel = kernel;
+        root = new Group(null, directory);
+    }
+
+    /** Gives a guest a seat in the groups of its tenant and function. */
+    synchronized Seat take(final GuestSpec spec) throws IOException {
+        final Group tenant = root.children.get(spec.tenant());
+        final Seat seat =
+                seat(tenant, tenant == null ? null : tenant.children.get(spec.function()));
+        try {
+            assign(seat, spec);
+        } catch (final IOException refused) {
+            leave(seat);
+            throw refused;
+        }
+        return seat;
+    }
+
+    /** A seat for a guest that is not known yet: in a new function of the most recent tenant. */
+    synchronized Seat reserve() throws IOException {
+        return seat(lastTenant == null || lastTenant.seats.isEmpty() ? null : lastTenant, null);
+    }
+
+    /** Turns a reserved seat into this guest's, unless the guest belongs into other groups. */
+    synchronized boolean claim(final Seat seat, final GuestSpec spec) throws IOException {
+        final Group reserved = seat.function.parent;
+        final Group tenant = root.children.get(spec.tenant());
+        final boolean fits =
+                tenant == null
+                        ? reserved.seats.size() == 1
+                        : tenant == reserved && !tenant.children.containsKey(spec.function());
+        if (fits) {
+            assign(seat, spec);
+        }
+        return fits;
+    }
+
+    /** Call it after the guest's own cgroup has been removed. A second call does nothing. */
+    synchronized void leave(final Seat seat) {
+        if (seat.function.seats.remove(seat)) {
+            seat.function.parent.seats.remove(seat);
+            try {
+                weigh(seat.function);
+            } catch (final IOException ignored) {
+                // The other guests keep the weight that they had.
+            }
+            removeIfEmpty(seat.function);
+            removeIfEmpty(seat.function.parent);
+        }
+    }
+
+    /** Creates the groups that are null. */
+    private Seat seat(final Group givenTenant, final Group function) throws IOException {
+        final Group tenant = givenTenant == null ? create(root, "tenant-") : givenTenant;
+        try {
+            return new Seat(function == null ? create(tenant, "function-") : function);
+        } finally {
+            removeIfEmpty(tenant);
+        }
+    }
+
+    private Group create(final Group parent, final String prefix) throws IOException {
+        final Path directory =
+                Files.createDirectory(parent.directory.resolve(prefix + ++lastNumber));
+        try {
+            kernel.prepare(directory);
+        } catch (final IOException refused) {
+            directory.toFile().delete();
+            throw refused;
+        }
+        return new Group(parent, directory);
+    }
+
+    private void assign(final Seat seat, final GuestSpec spec) throws IOException {
+        lastTenant = seat.function.parent;
+        lastTenant.rename(spec.tenant());
+        seat.function.rename(spec.function());
+        seat.memoryBytes = spec.memoryBytes();
+        weigh(seat.function);
+    }
+
+    private void weigh(final Group function) throws IOException {
+        long largest = 0;
+        for (final Seat seat : function.seats) {
+            largest = Math.max(largest, seat.memoryBytes);
+        }
+        if (largest > 0) {
+            kernel.weigh(function.directory, largest);
+        }
+    }
+
+    /** If the kernel refuses, the sweeper removes the directory when the worker exits. */
+    private static void removeIfEmpty(final Group group) {
+        if (group.seats.isEmpty()) {
+            group.parent.children.remove(group.name);
+            group.directory.toFile().delete();
+        }
+    }
+}
