@@ -9,6 +9,7 @@ import io.berth.transport.DriverDirectory;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import io.berth.wire.LabelText;
+import io.berth.worker.load.LoadSettings;
 import io.berth.worker.process.ProcessSettings;
 import io.berth.worker.protocol.WorkerSettings;
 import io.berth.worker.transport.PayloadServer;
@@ -40,6 +41,7 @@ import java.util.function.Consumer;
  * @param historyDir where each start writes a file of what it sees, null: nowhere.
  * @param functionLogDir where what functions print goes.
  * @param processes how functions run in processes.
+ * @param load what replaces measurements of the CPUs.
  */
 public record WorkerContext(
         WorkerSettings settings,
@@ -56,7 +58,8 @@ public record WorkerContext(
         InetSocketAddress httpAddress,
         Path historyDir,
         Path functionLogDir,
-        ProcessSettings processes) {
+        ProcessSettings processes,
+        LoadSettings load) {
     private static final String PAIR = "berth.worker.key";
     private static final long US = 1_000L;
     private static final long SECOND = 1_000_000_000L;
@@ -131,7 +134,8 @@ public record WorkerContext(
                         HttpAddress.read(properties),
                         history(properties),
                         logDir,
-                        processes);
+                        processes,
+                        LoadSettings.read(properties));
         properties.refuseUnknown("berth.");
         context.requireDriverApart(properties);
         try {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.wire.KeyFile;
+import io.berth.worker.load.LoadSettings;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +61,22 @@ class WorkerContextTest {
         assertEquals(2, conclude().settings().zone());
         system.setProperty("berth.worker.zone", "3");
         assertEquals(3, conclude().settings().zone());
+    }
+
+    @Test
+    void shouldTakeCoresAndSpeedInPlaceOfMeasurements() {
+        assertEquals(LoadSettings.MEASURED, conclude().load());
+        file.setProperty("berth.worker.cores", "1.5");
+        file.setProperty("berth.worker.speed", "2000");
+        assertEquals(new LoadSettings(1_500, 2_000), conclude().load());
+        for (final String bad : List.of("0", "0.001", "-1", "1,5", "NaN", "4097", "1e3")) {
+            file.setProperty("berth.worker.cores", bad);
+            assertEquals(
+                    "berth.worker.cores="
+                            + bad
+                            + " is not allowed: expected a number from 0.01 to 4096, such as 4 or 1.5",
+                    assertThrows(ConfigurationException.class, this::conclude).getMessage());
+        }
     }
 
     @Test

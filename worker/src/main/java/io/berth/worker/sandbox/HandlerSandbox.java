@@ -2,8 +2,12 @@ package io.berth.worker.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.isolation.CpuAccount;
+import io.berth.isolation.CpuTime;
 import io.berth.transport.AdaptiveSpin;
 import io.berth.worker.function.FunctionHandler;
+import io.berth.worker.load.JvmThreads;
+import io.berth.worker.load.Metered;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -19,7 +23,7 @@ import java.util.function.Consumer;
  * worker's thread; everything of the function, loading and closing too, happens on the sandbox's
  * threads, so that a function can hold up nothing else.
  */
-final class HandlerSandbox implements ActiveSandbox {
+final class HandlerSandbox implements ActiveSandbox, Metered {
     private static final int MAX_ERROR_BYTES = 4_096;
     private static final byte[] EXITED =
             "the function called System.exit, which ended its worker".getBytes(UTF_8);
@@ -34,6 +38,8 @@ final class HandlerSandbox implements ActiveSandbox {
     private final Consumer<String> log;
     private final RunLog output;
     private final FunctionThreads threads;
+    private final JvmThreads cpuOfThreads;
+    private final CpuAccount cpu;
 
     /** The thread of the first also loads and closes the function. */
     private final Slot[] slots;
@@ -47,6 +53,7 @@ final class HandlerSandbox implements ActiveSandbox {
     private boolean stopping;
     private boolean started;
     private boolean startHasFailed;
+    private boolean hasRun;
 
     HandlerSandbox(
             final SandboxSpec spec,
@@ -61,6 +68,8 @@ final class HandlerSandbox implements ActiveSandbox {
         this.output = output;
         threads = new FunctionThreads(this, spec.name(), log);
         threads.output(output.sink());
+        cpuOfThreads = new JvmThreads(threads);
+        cpu = new CpuAccount(cpuOfThreads, System.nanoTime());
         slots = new Slot[spec.slots()];
         Arrays.setAll(slots, Slot::new);
     }
@@ -107,9 +116,24 @@ final class HandlerSandbox implements ActiveSandbox {
         return spec.name();
     }
 
+    // ---- the meter's thread
+
+    @Override
+    public synchronized boolean isActive() {
+        final boolean wasActive = hasRun;
+        hasRun = wasActive && isRunning();
+        return wasActive;
+    }
+
+    @Override
+    public CpuTime cpuTime() {
+        return cpu.read(System.nanoTime());
+    }
+
     // ---- the threads of the sandbox
 
     private void live() {
+        cpuOfThreads.addCurrentThread();
         FunctionClassLoader loader = null;
         try {
             final HandlerCode code = HandlerCode.parse(spec.code());
@@ -251,8 +275,13 @@ final class HandlerSandbox implements ActiveSandbox {
             thread =
                     index == 0
                             ? new Thread(threads, HandlerSandbox.this::live, name)
-                            : new Thread(threads, this::serve, name + "-" + index);
+                            : new Thread(threads, this::measureAndServe, name + "-" + index);
             thread.setDaemon(true); // a stuck one must not keep the process
+        }
+
+        private void measureAndServe() {
+            cpuOfThreads.addCurrentThread();
+            serve();
         }
 
         void serve() {
@@ -303,6 +332,7 @@ final class HandlerSandbox implements ActiveSandbox {
                     return false;
                 }
                 running = run;
+                hasRun = true;
                 return true;
             }
         }

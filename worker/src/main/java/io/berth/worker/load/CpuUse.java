@@ -1,0 +1,17 @@
+package io.berth.worker.load;
+
+/**
+ * How the CPUs that a worker may run on were used in one interval. All amounts are in cores.
+ *
+ * @param cpus the size of the affinity mask.
+ * @param busy used by anything, including the hypervisor; NaN if the host does not report it.
+ * @param niced the part of {@code busy} that ran at a lower priority than the worker.
+ * @param own used by the worker's JVM.
+ */
+record CpuUse(int cpus, double busy, double niced, double own) {
+    /** Reads a host's counters. */
+    interface Source {
+        /** The use since the previous call, which was this long ago. */
+        CpuUse take(long elapsedNs);
+    }
+}

@@ -1,0 +1,58 @@
+package io.berth.worker.load;
+
+import io.berth.isolation.CpuTime;
+import java.util.List;
+
+/**
+ * Turns the totals of one sandbox into samples, and keeps its start apart from its calls. The
+ * methods are for the meter's thread.
+ */
+final class SandboxSampler {
+    /** A sandbox that has used this much is read again, even if it has no call. */
+    private static final long BACKGROUND_NS = 1_000_000;
+
+    final long id;
+
+    /** Written and read only by the protocol's thread. */
+    boolean isGone;
+
+    private final Metered sandbox;
+    private CpuTime sampled = CpuTime.ZERO;
+    private CpuTime atReady;
+    private boolean needsReading = true;
+
+    /** What a sandbox has used since its previous sample. */
+    record Sample(SandboxSampler of, CpuTime time, boolean isStart) {}
+
+    SandboxSampler(final long id, final Metered sandbox) {
+        this.id = id;
+        this.sandbox = sandbox;
+    }
+
+    /** Everything up to now belongs to the start. */
+    void onReady() {
+        atReady = sandbox.cpuTime();
+    }
+
+    /** Adds its samples to a round. Returns whether it is starting or active. */
+    boolean sample(final List<Sample> round) {
+        final boolean isActive = atReady == null || sandbox.isActive();
+        if (isActive || needsReading) {
+            if (atReady != null) {
+                add(round, atReady, true);
+            }
+            final long usedNs = add(round, sandbox.cpuTime(), atReady == null);
+            needsReading = isActive || usedNs >= BACKGROUND_NS;
+        }
+        return isActive;
+    }
+
+    private long add(final List<Sample> round, final CpuTime total, final boolean isStart) {
+        final CpuTime used = total.minus(sampled);
+        if (used.cpuNs() > 0) {
+            round.add(new Sample(this, used, isStart));
+            sampled = total;
+        }
+        return used.cpuNs();
+    }
+}

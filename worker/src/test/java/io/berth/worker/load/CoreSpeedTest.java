@@ -1,0 +1,61 @@
+package io.berth.worker.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+class CoreSpeedTest {
+    private final Queue<Long> outliers = new ArrayDeque<>();
+    private long workNs = CoreSpeed.REFERENCE_NS;
+    private long nowNs;
+    private final CoreSpeed speed =
+            new CoreSpeed(() -> outliers.isEmpty() ? workNs : outliers.remove());
+
+    @Test
+    void shouldMeasureAnIdleWorkerOnlyAfterItsStart() {
+        pass(CoreSpeed.MIN_MEASUREMENTS - 1, false);
+        assertEquals(0, speed.value());
+        pass(CoreSpeed.FIRST_MEASUREMENTS, false);
+        workNs /= 2;
+        pass(100, false);
+        assertEquals(1_000, speed.value());
+        speed.update(nowNs, true);
+        assertEquals(2_000, speed.value());
+        workNs /= 2;
+        speed.update(nowNs + CoreSpeed.INTERVAL_NS - 1, true);
+        assertEquals(2_000, speed.value());
+    }
+
+    @Test
+    void shouldIgnoreSlowPhasesAndASingleFastResult() {
+        pass(1, true);
+        workNs *= 2;
+        outliers.add(1L);
+        pass(1_000, true);
+        assertEquals(1_000, speed.value());
+    }
+
+    @Test
+    void shouldStayWithinItsRange() {
+        for (final long[] pair : new long[][] {{0, 0}, {1L << 60, 1}, {1, CoreSpeed.MAX}}) {
+            workNs = pair[0];
+            pass(CoreSpeed.MIN_MEASUREMENTS, true);
+            assertEquals(pair[1], speed.value());
+        }
+    }
+
+    @Test
+    void shouldTimeRealWork() {
+        assertTrue(new CoreSpeed.Compression().getAsLong() > CoreSpeed.REFERENCE_NS / 65);
+    }
+
+    private void pass(final int intervals, final boolean isActive) {
+        for (int i = 0; i < intervals; i++) {
+            nowNs += CoreSpeed.INTERVAL_NS;
+            speed.update(nowNs, isActive);
+        }
+    }
+}
