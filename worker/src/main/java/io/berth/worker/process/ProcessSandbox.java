@@ -2,9 +2,12 @@ package io.berth.worker.process;
 
 import io.berth.code.CodeCache;
 import io.berth.code.FunctionRuntime;
+import io.berth.isolation.CpuTime;
 import io.berth.isolation.Guest;
+import io.berth.isolation.GuestEnd;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
+import io.berth.worker.load.Metered;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.Run;
@@ -19,7 +22,7 @@ import java.nio.file.FileSystemException;
  * A sandbox whose function is a process. Its start, which may wait for code, has a thread; from the
  * launch on everything goes to a {@link RuntimeSession} on the event loop.
  */
-final class ProcessSandbox implements ActiveSandbox {
+final class ProcessSandbox implements ActiveSandbox, Metered {
     private final SandboxSpec spec;
     private final NoticeQueue notices;
     private final RunLog log;
@@ -27,6 +30,8 @@ final class ProcessSandbox implements ActiveSandbox {
     private EventLoop loop;
     private RuntimeSession session;
     private boolean isStopped;
+    private volatile Guest guest;
+    private volatile boolean hasConnected;
 
     /** What the worker does for it before the launch; null: that has failed. */
     private volatile String step = "fetching and unpacking its code";
@@ -47,26 +52,25 @@ final class ProcessSandbox implements ActiveSandbox {
             final GuestSpec program =
                     host.runtimes().guest(spec, code, launcher.codePath(code.directory()));
             if (open(launcher.eventLoop(), code.manifest().runtime() == FunctionRuntime.HANDLER)) {
-                final Guest guest =
+                guest =
                         launcher.launch(
                                 program,
-                                channel ->
-                                        RuntimeConnection.serve(
-                                                session, channel, host.longHeads()));
+                                channel -> {
+                                    hasConnected = true;
+                                    RuntimeConnection.serve(session, channel, host.longHeads());
+                                });
                 guest.end().thenRun(code::close);
+                guest.end().thenAccept(end -> suspectHost(end, host.check()));
                 code = null;
                 loop.execute(() -> session.launched(guest));
             }
         } catch (final Runtimes.NoEntryPoint problem) {
             fail(StartProblem.of(spec, true, problem.getMessage()));
         } catch (final IOException | RuntimeException | Error problem) {
-            final boolean isWorded =
-                    problem instanceof IOException
-                            && !(problem instanceof FileSystemException)
-                            && problem.getMessage() != null;
+            final String ofDirectory = host.check().afterFailedStart(code != null);
             fail(
                     StartProblem.of(
-                            spec, false, isWorded ? problem.getMessage() : problem.toString()));
+                            spec, false, ofDirectory == null ? describe(problem) : ofDirectory));
         } finally {
             if (code != null) {
                 code.close();
@@ -74,6 +78,21 @@ final class ProcessSandbox implements ActiveSandbox {
             if (session == null) {
                 log.close();
             }
+        }
+    }
+
+    static String describe(final Throwable problem) {
+        final boolean isWorded =
+                problem instanceof IOException
+                        && !(problem instanceof FileSystemException)
+                        && problem.getMessage() != null;
+        return isWorded ? problem.getMessage() : problem.toString();
+    }
+
+    /** A launcher that fails after the launch looks like a program that exits immediately. */
+    private void suspectHost(final GuestEnd end, final HostCheck check) {
+        if (!hasConnected && end.cause() != GuestEnd.Cause.KILLED) {
+            check.afterSilentGuest();
         }
     }
 
@@ -115,6 +134,17 @@ final class ProcessSandbox implements ActiveSandbox {
         } else {
             loop.execute(session::stop);
         }
+    }
+
+    /** A guest is frozen a second after its last call. */
+    @Override
+    public boolean isActive() {
+        return guest != null && !guest.isFrozen();
+    }
+
+    @Override
+    public CpuTime cpuTime() {
+        return guest == null ? CpuTime.ZERO : guest.cpuTime();
     }
 
     private void tellIfSlow() {

@@ -3,7 +3,9 @@ package io.berth.worker.process;
 import io.berth.code.CodeCache;
 import io.berth.code.CodeSource;
 import io.berth.isolation.Launcher;
+import io.berth.isolation.LauncherCpu;
 import io.berth.isolation.Launchers;
+import io.berth.worker.load.ProcessHost;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.RunLog;
@@ -16,14 +18,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** What the process sandboxes of a worker share. Nothing of it runs before the first one starts. */
-public final class ProcessSandboxes implements ActiveSandbox.Starter, AutoCloseable {
-    private static final String GUESTS = "guests";
+public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHost, AutoCloseable {
     private static final int LONG_HEADS = 8;
 
     private final ProcessSettings settings;
     private final Supplier<CodeSource> source;
     private final Consumer<String> log;
     private final Runtimes runtimes;
+    private final SandboxDirectory directory;
+    private final HostCheck check;
     private final Semaphore longHeads = new Semaphore(LONG_HEADS);
     private final ExecutorService pool =
             Executors.newCachedThreadPool(
@@ -33,7 +36,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, AutoClosea
                         return thread;
                     });
     private CodeCache cache;
-    private Launcher launcher;
+    private volatile Launcher launcher;
     private boolean isClosed;
 
     /**
@@ -49,28 +52,37 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, AutoClosea
         this.source = source;
         this.log = log;
         runtimes = new Runtimes(settings);
-        Launchers.cleanUp(settings.directory().resolve(GUESTS));
+        directory = new SandboxDirectory(settings);
+        check =
+                new HostCheck(
+                        directory, () -> cache().evictUnused(), () -> launcher().check(), log);
+        Launchers.cleanUp(directory.guests());
+        // A worker that has never needed the directory is not faulty for lack of it.
+        if (directory.wasUsed() && !settings.programs().isEmpty()) {
+            check.watch();
+        }
     }
 
     @Override
     public ActiveSandbox start(
             final SandboxSpec spec, final NoticeQueue notices, final RunLog output) {
         final ProcessSandbox sandbox = new ProcessSandbox(spec, notices, output);
+        check.watch();
         pool.execute(() -> sandbox.start(this));
         return sandbox;
     }
 
     /** The command names it {@code TENANT/DIGEST}. */
     CodeCache.Code code(final SandboxSpec spec) throws IOException {
-        final int slash = spec.code().lastIndexOf('/');
-        return cache().acquire(spec.code().substring(0, slash), spec.code().substring(slash + 1));
+        directory.create();
+        return cache().acquire(spec.tenant(), spec.code().substring(spec.tenant().length() + 1));
     }
 
     private synchronized CodeCache cache() throws IOException {
         if (cache == null) {
             cache =
                     new CodeCache(
-                            settings.makeDirectory().resolve("code"),
+                            settings.makeDirectory().resolve(SandboxDirectory.CODE),
                             settings.cacheBytes(),
                             source.get());
         }
@@ -82,10 +94,12 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, AutoClosea
             throw new IOException("the worker is ending");
         }
         if (launcher == null) {
+            // On a disk that is nearly full, auto could fall back to less isolation for good.
+            directory.probe();
             launcher =
                     Launchers.open(
                             settings.isolation(),
-                            settings.makeDirectory().resolve(GUESTS),
+                            settings.makeDirectory().resolve(SandboxDirectory.GUESTS),
                             line -> log.accept("warning: " + line));
         }
         return launcher;
@@ -93,6 +107,20 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, AutoClosea
 
     Runtimes runtimes() {
         return runtimes;
+    }
+
+    HostCheck check() {
+        return check;
+    }
+
+    @Override
+    public LauncherCpu cpuTime() {
+        return launcher == null ? LauncherCpu.ZERO : launcher.cpuTime();
+    }
+
+    @Override
+    public String fault() {
+        return check.fault();
     }
 
     Semaphore longHeads() {
@@ -103,6 +131,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, AutoClosea
     @Override
     public synchronized void close() {
         isClosed = true;
+        check.close();
         if (launcher != null) {
             launcher.close();
         }

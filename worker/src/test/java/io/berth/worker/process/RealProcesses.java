@@ -38,9 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class RealProcesses implements CodeSource {
     HostDriver driver;
     Path directory;
+    ProcessSandboxes processes;
     private final Map<FunctionRuntime, Boolean> working = new HashMap<>();
     private ProcessSettings settings;
-    private ProcessSandboxes processes;
     private FunctionLogs logs;
 
     /** The probe in each of the ways in which a function can run. */

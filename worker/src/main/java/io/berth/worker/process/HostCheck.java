@@ -1,0 +1,165 @@
+package io.berth.worker.process;
+
+import java.io.IOException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * Finds faults of the host that would fail the start of any process, and notices when they are
+ * over. A failed start alone proves nothing, since a function can cause it: only the worker's own
+ * test write or test launch decides. Thread safe.
+ */
+final class HostCheck implements AutoCloseable {
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** A launch that keeps failing is repeated so rarely that it takes a twentieth of the time. */
+    private static final int LAUNCH_PAUSE_FACTOR = 20;
+
+    private static final long MAX_LAUNCH_PAUSE_NS = TimeUnit.SECONDS.toNanos(60);
+
+    private final SandboxDirectory directory;
+    private final Step freeSpace;
+    private final Step launch;
+    private final Consumer<String> log;
+    private final AtomicBoolean isWatching = new AtomicBoolean();
+    private final AtomicBoolean isLaunchSuspect = new AtomicBoolean();
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    work -> {
+                        final Thread thread = new Thread(work, "berth-host-check");
+                        thread.setDaemon(true);
+                        return thread;
+                    });
+    private volatile String fault;
+
+    // Guarded by this.
+    private String directoryFault;
+    private String launchFault;
+    private long launchedNs = System.nanoTime();
+    private long nextLaunchNs;
+
+    /** Something that the check does, and that may block. */
+    interface Step {
+        void run() throws IOException;
+    }
+
+    /**
+     * @param freeSpace deletes what the worker keeps but does not need.
+     * @param launch runs a sandbox that does nothing.
+     */
+    HostCheck(
+            final SandboxDirectory directory,
+            final Step freeSpace,
+            final Step launch,
+            final Consumer<String> log) {
+        this.directory = directory;
+        this.freeSpace = freeSpace;
+        this.launch = launch;
+        this.log = log;
+    }
+
+    /** One line for people; null if there is no fault. */
+    String fault() {
+        return fault;
+    }
+
+    /** Begins the periodic check. Until then the check has no thread and touches no file. */
+    void watch() {
+        if (!timer.isShutdown() && isWatching.compareAndSet(false, true)) {
+            timer.scheduleWithFixedDelay(
+                    this::checkPeriodically, 0, INTERVAL_NS, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /**
+     * Checks the host after a start has failed, and blocks meanwhile.
+     *
+     * @param hasItsCode whether the start got far enough for the launcher to be the cause.
+     * @return what is wrong with the directory; null if nothing is.
+     */
+    String afterFailedStart(final boolean hasItsCode) {
+        final long failedNs = System.nanoTime();
+        synchronized (this) {
+            checkDirectory();
+            // Starts that fail together share one test launch.
+            if (hasItsCode && directoryFault == null && failedNs - launchedNs > 0) {
+                checkLaunch();
+            }
+            publish();
+            return directoryFault;
+        }
+    }
+
+    /** Checks the host soon, since a guest has ended before it reached the worker. */
+    void afterSilentGuest() {
+        if (isLaunchSuspect.compareAndSet(false, true)) {
+            try {
+                timer.execute(
+                        () -> {
+                            isLaunchSuspect.set(false);
+                            afterFailedStart(true);
+                        });
+            } catch (final RejectedExecutionException ignored) {
+                // The worker is exiting.
+            }
+        }
+    }
+
+    private synchronized void checkPeriodically() {
+        if (directoryFault != null || !directory.looksWritable()) {
+            checkDirectory();
+        }
+        if (directoryFault == null && launchFault != null && System.nanoTime() - nextLaunchNs > 0) {
+            checkLaunch();
+        }
+        publish();
+    }
+
+    private void checkDirectory() {
+        directoryFault = failureOf(directory::probe);
+        // The worker's own cache may have filled the disk, and no start will come to evict from it.
+        if (directoryFault != null && failureOf(freeSpace) == null) {
+            directoryFault = failureOf(directory::probe);
+        }
+    }
+
+    private void checkLaunch() {
+        launchedNs = System.nanoTime();
+        final String failure = failureOf(launch);
+        launchFault = failure == null ? null : "the worker cannot launch a sandbox: " + failure;
+        final long tookNs = System.nanoTime() - launchedNs;
+        nextLaunchNs = launchedNs + Math.min(MAX_LAUNCH_PAUSE_NS, tookNs * LAUNCH_PAUSE_FACTOR);
+    }
+
+    /** A host without a free thread or process id gives an OutOfMemoryError. */
+    private static String failureOf(final Step step) {
+        try {
+            step.run();
+            return null;
+        } catch (final IOException | RuntimeException | OutOfMemoryError problem) {
+            return ProcessSandbox.describe(problem);
+        }
+    }
+
+    private void publish() {
+        final String found = directoryFault == null ? launchFault : directoryFault;
+        if (timer.isShutdown()) {
+            return;
+        }
+        if (found != null && fault == null) {
+            log.accept("not ready: " + found);
+        } else if (found == null && fault != null) {
+            log.accept("the fault of the host is over: sandboxes can start again");
+        }
+        fault = found;
+    }
+
+    @Override
+    public void close() {
+        timer.shutdown();
+    }
+}
