@@ -128,7 +128,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, instance: a}
-            exp_annotations: {summary: "The cell has not taken in a. Its log says why."}
+            exp_annotations: {summary: "The worker a is not ready. Its /ready endpoint gives the reason."}
   - interval: 1m
     input_series:
       - {series: 'berth_worker_stuck_sandboxes{cell="bad", instance="a"}', values: '1+0x60'}

@@ -70,7 +70,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The cell has not taken in {{ $labels.instance }}. Its log says why."
+          summary: "The worker {{ $labels.instance }} is not ready. Its /ready endpoint gives the reason."
       - alert: BerthSandboxStuck
         expr: berth_worker_stuck_sandboxes > 0
         for: 5m

@@ -15,6 +15,7 @@ import io.berth.worker.history.History;
 import io.berth.worker.history.HistoryDirectory;
 import io.berth.worker.history.HistoryException;
 import io.berth.worker.history.SourceKind;
+import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.logs.LogsRoute;
 import io.berth.worker.process.ProcessSandboxes;
@@ -91,6 +92,8 @@ public final class BerthWorker {
                                 context.processes(),
                                 () -> new CodeClient(context.ingressEndpoints(), context::identity),
                                 log);
+                LoadMeter meter =
+                        LoadMeter.start(context.load(), processes, driver.waiter()::wake, log);
                 KeyWatch ignored = KeyWatch.start(context.keys(), log)) {
             final WorkerAgent agent =
                     new WorkerAgent(
@@ -103,7 +106,7 @@ public final class BerthWorker {
                             driver.waiter()::wake,
                             logs,
                             processes);
-            monitor.watch(agent.counters());
+            monitor.watch(agent.counters(), meter);
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);

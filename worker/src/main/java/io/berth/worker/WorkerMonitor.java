@@ -3,6 +3,8 @@ package io.berth.worker;
 import io.berth.metrics.CounterMetrics;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
+import io.berth.worker.load.HostLoad;
+import io.berth.worker.load.LoadMeter;
 import io.berth.worker.protocol.RegistrationState;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +42,15 @@ final class WorkerMonitor implements Monitored {
             """;
 
     private final String name;
+    private volatile LoadMeter meter;
     private volatile WorkerCounters counters;
 
     WorkerMonitor(final String name) {
         this.name = name;
     }
 
-    void watch(final WorkerCounters started) {
+    void watch(final WorkerCounters started, final LoadMeter startedMeter) {
+        meter = startedMeter;
         counters = started;
     }
 
@@ -64,6 +68,10 @@ final class WorkerMonitor implements Monitored {
         if (values.get("berth-worker-draining") != 0) {
             return "it ends";
         }
+        final String fault = meter.fault();
+        if (fault != null) {
+            return fault;
+        }
         if (values.get("berth-worker-state") != RegistrationState.REGISTERED.code()) {
             return "the cell has not taken it in; its log says why";
         }
@@ -74,7 +82,7 @@ final class WorkerMonitor implements Monitored {
     public void collect(final Samples samples) {
         samples.add(
                 "berth_worker_ready",
-                "1 where the cell has taken the worker in",
+                "1 if the worker is registered and its host has no fault",
                 whyNotReady() == null ? 1 : 0,
                 "worker",
                 name);
@@ -89,6 +97,30 @@ final class WorkerMonitor implements Monitored {
                         "end",
                         end.replace('-', '_'));
             }
+            collectLoad(samples);
+        }
+    }
+
+    private void collectLoad(final Samples samples) {
+        samples.add(
+                "berth_worker_host_fault",
+                "1 if a fault of the host prevents the start of processes",
+                meter.fault() == null ? 0 : 1);
+        final HostLoad load = meter.latest();
+        if (load == null) {
+            return;
+        }
+        samples.add("berth_worker_cpu_cores", "Cores that the worker may use", load.cores() / 1e3);
+        samples.add(
+                "berth_worker_cpu_available_cores",
+                "Cores that other programs leave to the worker",
+                load.available() / 1e3);
+        samples.add(
+                "berth_worker_cpu_idle_cores",
+                "Available cores that the worker does not use",
+                load.idle() / 1e3);
+        if (load.speed() > 0) {
+            samples.add("berth_worker_cpu_speed", "Relative speed of one core", load.speed());
         }
     }
 }
