@@ -106,6 +106,7 @@ public final class BerthWorker {
                             driver.waiter()::wake,
                             logs,
                             processes);
+            agent.measureBy(meter);
             monitor.watch(agent.counters(), meter);
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");

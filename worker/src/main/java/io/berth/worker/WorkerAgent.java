@@ -6,9 +6,12 @@ import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.Login;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.worker.history.History;
+import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.HaltReason;
+import io.berth.worker.protocol.LoadListener;
 import io.berth.worker.protocol.RegistrationState;
+import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.protocol.WorkerObserver;
 import io.berth.worker.protocol.WorkerProtocol;
 import io.berth.worker.sandbox.ActiveSandbox;
@@ -49,6 +52,27 @@ public final class WorkerAgent implements Agent {
      */
     private static final long HASTY_ATTEMPT_NS = 1_000_000_000L;
 
+    private static final LoadListener NO_LOAD_LISTENER =
+            new LoadListener() {
+                @Override
+                public void onSandboxCpu(
+                        final long id,
+                        final long cpuNs,
+                        final long waitNs,
+                        final boolean isStart) {}
+
+                @Override
+                public void onHostCpu(
+                        final long nowNs,
+                        final int cores,
+                        final int available,
+                        final int idle,
+                        final int speed) {}
+
+                @Override
+                public void onHostFault(final boolean isFaulty) {}
+            };
+
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final AgentInvoker driver;
     private final Aeron aeron;
@@ -63,6 +87,9 @@ public final class WorkerAgent implements Agent {
     private final KeyIntroduction introduction;
     private final PayloadServer payloads;
     private final WorkerCounters counters;
+    private final LoadListener loadListener = NO_LOAD_LISTENER;
+    private LoadMeter meter;
+    private SandboxListener sandboxListener;
     private volatile boolean drainRequested;
     private HaltReason haltReason;
     private boolean hasNews;
@@ -149,6 +176,14 @@ public final class WorkerAgent implements Agent {
         transport.connect(link, payloads);
         introduction.connect(link, transport::reconnect);
         counters = new WorkerCounters(aeron, protocol, payloads, link, errors::get);
+        sandboxListener = protocol;
+    }
+
+    /** Has the load measured. Call it before the first {@link #doWork}. */
+    void measureBy(final LoadMeter newMeter) {
+        meter = newMeter;
+        sandboxListener = meter.observing(protocol);
+        sandboxes.measureBy(meter);
     }
 
     @Override
@@ -165,7 +200,10 @@ public final class WorkerAgent implements Agent {
         }
         work += payloads.poll();
         nowNs = clock.nanoTime();
-        work += sandboxes.poll(nowNs, protocol);
+        if (meter != null) {
+            meter.poll(nowNs, loadListener);
+        }
+        work += sandboxes.poll(nowNs, sandboxListener);
         sandboxes.startProblems(this::tell);
         if (drainRequested) {
             protocol.drain(nowNs);

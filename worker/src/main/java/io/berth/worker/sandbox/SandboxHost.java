@@ -4,6 +4,8 @@ import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.transport.AdaptiveSpin;
+import io.berth.worker.load.LoadMeter;
+import io.berth.worker.load.Metered;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxListener;
@@ -32,6 +34,7 @@ public final class SandboxHost implements SandboxRuntime {
     private final AdaptiveSpin spin = new AdaptiveSpin(SPIN_NS);
     private final BooleanSupplier hasNotice;
     private boolean hasHandedOver;
+    private LoadMeter meter;
 
     /** A sandbox with the newest run of each slot. */
     private record Held(ActiveSandbox sandbox, Run[] runs) {
@@ -73,6 +76,11 @@ public final class SandboxHost implements SandboxRuntime {
                 (spec, queue, output) ->
                         new HandlerSandbox(spec, queue, output, codeDirectory, log).start();
         this.processes = processes;
+    }
+
+    /** Has the CPU time of the sandboxes that start from now on measured. */
+    public void measureBy(final LoadMeter newMeter) {
+        meter = newMeter;
     }
 
     /**
@@ -136,9 +144,11 @@ public final class SandboxHost implements SandboxRuntime {
         final RunLog output =
                 new RunLog(spec, logs == null ? null : logs.open(spec.name(), spec.functionId()));
         try {
-            active.put(
-                    spec.id(),
-                    new Held(starter.start(spec, notices, output), new Run[spec.slots()]));
+            final ActiveSandbox sandbox = starter.start(spec, notices, output);
+            active.put(spec.id(), new Held(sandbox, new Run[spec.slots()]));
+            if (meter != null && sandbox instanceof Metered metered) {
+                meter.watch(spec.id(), metered);
+            }
         } catch (final Throwable problem) { // no thread to be had
             output.close();
             notices.startFailed(spec, StartProblem.of(spec, true, problem));
@@ -167,6 +177,9 @@ public final class SandboxHost implements SandboxRuntime {
 
     @Override
     public void run(final RunDecoder run, final RunInput input) {
+        if (meter != null) {
+            meter.onRun();
+        }
         final long sandboxId = run.sandboxId();
         final Held held = active.get(sandboxId);
         if (held != null) {

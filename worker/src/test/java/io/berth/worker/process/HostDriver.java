@@ -12,7 +12,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.ResultAttributes;
+import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.protocol.LoadListener;
 import io.berth.worker.protocol.Peers;
 import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.RunInputs;
@@ -45,6 +47,8 @@ final class HostDriver implements SandboxListener {
     private final Semaphore news = new Semaphore(0);
     private final Map<Long, Box> boxes = new HashMap<>();
     private final Map<Long, Call> calls = new HashMap<>();
+    private SandboxListener listener = this;
+    private Runnable pollMeter = () -> {};
     private long lastId;
 
     HostDriver(final ActiveSandbox.Starter processes, final FunctionLogs logs) {
@@ -66,8 +70,15 @@ final class HostDriver implements SandboxListener {
         return box;
     }
 
+    void measureBy(final LoadMeter meter, final LoadListener loadListener) {
+        host.measureBy(meter);
+        listener = meter.observing(this);
+        pollMeter = () -> meter.poll(System.nanoTime(), loadListener);
+    }
+
     void poll() {
-        host.poll(System.nanoTime(), this);
+        pollMeter.run();
+        host.poll(System.nanoTime(), listener);
     }
 
     void await(final BooleanSupplier condition) {

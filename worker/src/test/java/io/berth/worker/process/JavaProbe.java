@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.locks.LockSupport;
 
@@ -28,6 +30,13 @@ public final class JavaProbe implements FunctionHandler, RequestStreamHandler {
                     LockSupport.park();
                 }
                 throw new InterruptedIOException();
+            }
+            case "compute" -> {
+                final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+                final long endNs = threads.getCurrentThreadCpuTime() + 200_000_000;
+                while (threads.getCurrentThreadCpuTime() < endNs) {
+                    Thread.onSpinWait();
+                }
             }
             case "meet" -> meeting.arriveAndAwaitAdvance();
             case "large" -> {
