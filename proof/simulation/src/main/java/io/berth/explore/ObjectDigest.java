@@ -97,6 +97,8 @@ final class ObjectDigest {
                     number(field.getLong(value));
                 } else if (type == boolean.class) {
                     number(field.getBoolean(value) ? 1 : 0);
+                } else if (type == double.class) {
+                    number(Double.doubleToLongBits(field.getDouble(value)));
                 } else if (type.isPrimitive()) {
                     number(field.getLong(value));
                 } else {

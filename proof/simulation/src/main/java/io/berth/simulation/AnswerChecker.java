@@ -154,7 +154,12 @@ final class AnswerChecker {
         if (token < known.token) {
             throw new CheckFailure("an older placement after token " + known.token + ": " + output);
         }
-        final Call placement = output.with("sessionId", 0L);
+        // The load of the worker is as of each answer, and no part of the placement.
+        final Call placement =
+                output.with("sessionId", 0L)
+                        .with("cpuShare", 0)
+                        .with("availableCpu", 0)
+                        .with("cpuDemand", 0L);
         if (token == known.token && !placement.equals(known.placement)) {
             throw new CheckFailure(
                     "another placement with the same token: "

@@ -13,6 +13,7 @@ import io.berth.simulation.twin.NaiveRecords.Request;
 import io.berth.simulation.twin.NaiveState.Limit;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Whether a new invocation was rejected with reason, or may wait. */
 final class Admission {
@@ -116,19 +117,64 @@ final class Admission {
                 answer);
         checkThat(function.queued() < function.settings.maxQueued(), "queue is over-full", answer);
         checkThat(
-                mayWait || function.queued() < cell.grantable(function) || isAnyBooked(),
+                mayWait || isWithinLimits(invocation) || mayRecall(invocation),
                 "waits over a limit without mayWait",
                 answer);
     }
 
-    private boolean isAnyBooked() {
-        return cell.open.values().stream().anyMatch(Invocation::isBooking);
+    /** Those that wait count as in flight; beside bookings, only against one that holds calls. */
+    private boolean isWithinLimits(final Invocation invocation) {
+        final Function function = invocation.function;
+        final long ending =
+                bookings(function).filter(one -> one.isToEnd() || mayBeEnded(one)).count();
+        return cell.isBelowLimits(function)
+                && (invocation.holdsCalls
+                        ? function.queued() < cell.grantable(function) + ending
+                        : function.queued() < cell.grantable(function)
+                                || bookings(function).findAny().isPresent());
+    }
+
+    private boolean isSurelyWithinLimits(final Invocation invocation) {
+        final Function function = invocation.function;
+        return invocation.holdsCalls
+                ? function.queued()
+                        < cell.grantable(function)
+                                + bookings(function).filter(Invocation::isToEnd).count()
+                : bookings(function).findAny().isPresent();
+    }
+
+    /** The real one may have revoked it in this entry, before the request came. */
+    private boolean mayBeEnded(final Invocation booking) {
+        return booking.isChosen
+                && (!booking.box.worker.isConnected()
+                        || cell.said.stream()
+                                .anyMatch(
+                                        one ->
+                                                one.name().equals("revokeToken")
+                                                        && one.number("token") == booking.token));
+    }
+
+    private Stream<Invocation> bookings(final Function function) {
+        return cell.open.values().stream()
+                .filter(one -> one.function == function && one.isBooking());
+    }
+
+    /** A request that may book recalls no booking of its own client and function. */
+    private boolean mayRecall(final Invocation invocation) {
+        return cell.open.values().stream()
+                .filter(one -> one.isBooking() && one.function.tenant == invocation.function.tenant)
+                .anyMatch(
+                        one ->
+                                !invocation.mayBook
+                                        || one.client != invocation.client
+                                        || one.function != invocation.function);
     }
 
     /** Nothing but the end of a booking can serve it. */
     private boolean isOnlyBooked(final Function function, final List<Call> said) {
         return !cell.isBelowLimits(function)
                 || function.boxes.stream().noneMatch(Box::isOfUse)
+                        && !cell.lacksOnlyStartSlot(function)
                         && said.stream()
                                 .noneMatch(
                                         one ->
@@ -207,6 +253,10 @@ final class Admission {
                             RETRY_NS);
             case "TENANT_CONCURRENCY", "FUNCTION_CONCURRENCY", "UNRESERVED_CONCURRENCY" -> {
                 checkThat(!mayWait, "it may wait", answer);
+                checkThat(
+                        !isBelow || !isSurelyWithinLimits(invocation),
+                        "bookings that end or serve its calls leave a slot",
+                        answer);
                 checkLimit(
                         answer, cell.limit(function, isBelow ? queued : 0), RETRY_CONCURRENCY_NS);
             }
@@ -273,15 +323,21 @@ final class Admission {
             }
             case "NO_CAPACITY" -> {
                 isRoomWanted = true;
+                checkThat(!cell.lacksOnlyStartSlot(function), "only a start slot lacks", answer);
                 checkThat(
-                        isLeavingRoom(function)
-                                || cell.workers.values().stream()
-                                        .noneMatch(w -> cell.fits(w, function)),
+                        isLeavingRoom(function) || !isStartable(function),
                         "it fits on a worker",
                         answer);
             }
             default -> checkThat(false, "no such reason", answer);
         }
+    }
+
+    /** A suspect worker does not count while a healthy one makes room. */
+    private boolean isStartable(final Function function) {
+        return cell.workers.values().stream()
+                .filter(w -> cell.fits(w, function))
+                .anyMatch(w -> !cell.isSuspect(w) || !cell.mayMakeRoomOnHealthy(function));
     }
 
     private void checkLimit(final Call answer, final Limit limit, final long retryAfterNs) {

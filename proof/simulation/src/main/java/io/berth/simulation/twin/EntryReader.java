@@ -5,6 +5,7 @@ import static io.berth.wire.InvokeFlags.MAY_WAIT;
 import static io.berth.wire.InvokeFlags.PREVIOUS_ENDED;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -18,6 +19,7 @@ import io.berth.simulation.twin.NaiveRecords.Request;
 import io.berth.simulation.twin.NaiveRecords.RequestState;
 import io.berth.simulation.twin.NaiveRecords.Tenant;
 import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.wire.InvokeFlags;
 import java.util.List;
 
 /** Reads the entries of the log to the twin: who is heard, and what each command changes. */
@@ -40,6 +42,11 @@ final class EntryReader {
         final Call command = entry.get(0);
         if (command.name().equals("newTerm")) {
             cell.firstOfTerm(command.number("timestampNs"));
+            final long level =
+                    command.has("featureLevel")
+                            ? command.number("featureLevel")
+                            : FeatureLevel.NEWEST;
+            cell.level = (int) Math.max(cell.level, level);
             return;
         }
         cell.advance(command.number("timestampNs"));
@@ -290,6 +297,7 @@ final class EntryReader {
             invocation.priority = (int) invoke.number("priority");
             invocation.zone = (int) invoke.number("zone");
             invocation.mayBook = (flags & MAY_BOOK) != 0;
+            invocation.holdsCalls = (flags & InvokeFlags.HOLDS_CALLS) != 0;
             invocation.deadlineAtNs = cell.nowNs + invoke.number("deadlineNs");
             admission.admit(invocation, request, (flags & MAY_WAIT) != 0, said);
         }

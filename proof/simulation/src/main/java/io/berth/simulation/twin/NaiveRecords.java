@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Plain records of the twin: what a contract's reader would write down on paper. */
@@ -328,6 +329,13 @@ final class NaiveRecords {
             };
         }
 
+        int idleMb(final Predicate<Box> counts) {
+            return boxes.values().stream()
+                    .filter(box -> box.is(SandboxState.IDLE) && counts.test(box))
+                    .mapToInt(box -> box.memoryMb)
+                    .sum();
+        }
+
         int usedMb() {
             return boxes.values().stream().mapToInt(box -> box.memoryMb).sum();
         }
@@ -423,6 +431,9 @@ final class NaiveRecords {
 
         /** Its client may use a placement for run after run. */
         boolean mayBook;
+
+        /** Its client keeps no more requests open than it has had calls waiting. */
+        boolean holdsCalls;
 
         Booking booking = Booking.NO;
 

@@ -24,9 +24,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What the twin holds, what can be read off it, what it says, and how invocations end. */
 abstract class NaiveState {
+    /** Of more sandboxes the real one looks at the first alone. */
+    static final int FEW = 16;
+
     private static final long LAST_RUN_UNKNOWN = -1;
 
     /** Null before the cell has some. */
@@ -63,6 +67,9 @@ abstract class NaiveState {
 
     long nowNs;
     long term;
+
+    /** The feature level in force. */
+    int level;
 
     /** What the real one holds after the entry, which says how far its sweeps have come. */
     StateView after;
@@ -203,14 +210,71 @@ abstract class NaiveState {
 
     /** Whether the worker could take one more start of the function. */
     boolean fits(final Worker worker, final Function function) {
-        final long starting = count(worker.boxes.values(), SandboxState.STARTING);
+        return hasRoom(worker, function) && hasStartSlot(worker);
+    }
+
+    /** Whether the function may run there, whatever is free. */
+    boolean mayServe(final Worker worker, final Function function) {
         return worker.isActive()
                 && carriesLabels(worker, function)
-                && (function.perSandbox == 1 || worker.takesBookings)
+                && (function.perSandbox == 1 || worker.takesBookings);
+    }
+
+    boolean hasRoom(final Worker worker, final Function function) {
+        return mayServe(worker, function)
                 && boxes.size() < settings.maxSandboxes()
                 && worker.boxes.size() < worker.maxBoxes
-                && worker.usedMb() + function.settings.memoryMb() <= worker.memoryMb
-                && starting < (isSuspect(worker) ? 1 : settings.maxStartsPerWorker());
+                && worker.usedMb() + function.settings.memoryMb() <= worker.memoryMb;
+    }
+
+    private boolean hasStartSlot(final Worker worker) {
+        final long starting = count(worker.boxes.values(), SandboxState.STARTING);
+        return starting < (isSuspect(worker) ? 1 : settings.maxStartsPerWorker());
+    }
+
+    /** The workers that may serve the function and are not suspect. */
+    Stream<Worker> healthy(final Function function) {
+        return workers.values().stream().filter(w -> mayServe(w, function) && !isSuspect(w));
+    }
+
+    /** Whether a healthy worker takes the start once others have ended there (rule 59). */
+    boolean lacksOnlyStartSlot(final Function function) {
+        return level >= 3
+                && healthy(function).anyMatch(w -> hasRoom(w, function) && !hasStartSlot(w));
+    }
+
+    /** Whether evictions on a healthy worker may make room, or may be doing so already. */
+    boolean mayMakeRoomOnHealthy(final Function function) {
+        return level >= 3
+                && (count(boxes.values(), SandboxState.STOPPING) > 0
+                        || healthy(function)
+                                .anyMatch(
+                                        w ->
+                                                w.idleMb(box -> true) > 0
+                                                        && w.memoryMb
+                                                                        - w.usedMb()
+                                                                        + w.idleMb(box -> true)
+                                                                >= function.settings.memoryMb()));
+    }
+
+    /** Whether evictions there make room for certain: nothing that must stay is counted. */
+    boolean surelyMakesRoom(final Worker worker, final Function function) {
+        final int idleMb = worker.idleMb(box -> !box.function.wasProvisioned && isPooled(box));
+        final boolean isPromised =
+                count(worker.boxes.values(), SandboxState.STOPPING) > 0
+                        || worker.boxes.values().stream()
+                                .anyMatch(box -> box.is(SandboxState.IDLE) && !isPooled(box));
+        final int freeMb = worker.memoryMb - worker.usedMb();
+        return idleMb > 0
+                && worker.boxes.size() <= FEW
+                && idleMb + (isPromised ? Math.min(0, freeMb) : freeMb)
+                        >= function.settings.memoryMb();
+    }
+
+    /** On a worker that was drained it may still wait for those that replace it. */
+    boolean isPooled(final Box box) {
+        final LiveSandbox real = after.sandboxes().get(box.id);
+        return real != null && real.pooled();
     }
 
     /** Of what is to be kept started, how many there are. */

@@ -15,10 +15,7 @@ import java.util.List;
  * entry; the twin follows how far it has come.
  */
 abstract class NaiveSweeps extends NaiveFleet {
-    /** The real one may bury more sandboxes than this partly before a command, partly after it. */
-    private static final int FEW = 16;
-
-    /** Whether that may be so in this entry. */
+    /** Whether the real one may bury sandboxes partly before the command, and partly after it. */
     boolean hasBuriedMany;
 
     /** Before the command of an entry and after it. */

@@ -37,9 +37,6 @@ final class Reconciler {
 
     private static final long LONGEST_BOOKING_NS = 30_000_000_000L;
 
-    /** Of more idle sandboxes the real one looks at the first alone. */
-    private static final int FEW = 16;
-
     /** What may keep an invocation waiting beside the limits. */
     private static final Set<String> CAUSES =
             Set.of(
@@ -47,6 +44,7 @@ final class Reconciler {
                     "START_FAILED",
                     "NO_LABELLED_WORKER",
                     "NO_CAPACITY",
+                    "NO_START_SLOT",
                     "FAIR_SHARE",
                     "SANDBOX_EXPECTED");
 
@@ -331,6 +329,14 @@ final class Reconciler {
                     "start where others have failed, though it fits elsewhere",
                     start);
         }
+        if (cell.isSuspect(worker) && cell.level >= 3 && isSettled) {
+            check(
+                    !cell.lacksOnlyStartSlot(function)
+                            && cell.healthy(function)
+                                    .noneMatch(w -> cell.surelyMakesRoom(w, function)),
+                    "start on a suspect worker, though a healthy one will have room",
+                    start);
+        }
     }
 
     private void payStart(final Function function, final Call start) {
@@ -485,7 +491,8 @@ final class Reconciler {
         check(warm.contains(box), "grant of a sandbox that is not warm", slot);
         if (isSettled && warm.stream().anyMatch(Box::hasRoom)) {
             SharingFollower.checkFullest(invocation, box, warm);
-        } else if (isSettled && NaiveState.count(function.boxes, SandboxState.IDLE) <= FEW) {
+        } else if (isSettled
+                && NaiveState.count(function.boxes, SandboxState.IDLE) <= NaiveState.FEW) {
             checkChoice(invocation, box, warm, isContended);
         }
         cell.grant(invocation, box, slot.token());
@@ -498,7 +505,7 @@ final class Reconciler {
             final Box box,
             final List<Box> warm,
             final boolean isContended) {
-        final List<Box> pooled = warm.stream().filter(b -> b == box || isPooled(b)).toList();
+        final List<Box> pooled = warm.stream().filter(b -> b == box || cell.isPooled(b)).toList();
         final Box near =
                 pooled.stream()
                         .filter(b -> b.worker.zone == invocation.zone)
@@ -509,12 +516,6 @@ final class Reconciler {
                 "not in the zone asked for",
                 box.id);
         check(isContended || near.sinceNs == box.sinceNs, "not the most recently used", box.id);
-    }
-
-    /** On a worker that was drained it may still wait for those that replace it. */
-    private boolean isPooled(final Box box) {
-        final LiveSandbox real = cell.after.sandboxes().get(box.id);
-        return real != null && real.pooled();
     }
 
     // ---- the state

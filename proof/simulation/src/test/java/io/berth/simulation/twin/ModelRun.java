@@ -329,6 +329,7 @@ public final class ModelRun {
                         : functionIds.getOrDefault("f" + skewed, CellIds.of(0, 3, 999));
         final int flags =
                 (books && random.nextInt(3) > 0 ? InvokeFlags.MAY_BOOK : 0)
+                        | (client.id % 2 == 0 ? InvokeFlags.HOLDS_CALLS : 0)
                         | (random.nextInt(4) == 0 ? 0 : InvokeFlags.MAY_WAIT)
                         | (request.state == RequestState.ENDED || random.nextInt(10) == 0
                                 ? InvokeFlags.PREVIOUS_ENDED
