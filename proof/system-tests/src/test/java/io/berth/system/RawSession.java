@@ -176,7 +176,10 @@ final class RawSession implements AutoCloseable {
                 .registrationEpoch(registrationEpoch)
                 .lastCommandApplied(1)
                 .lastEventSent(1)
-                .pulseNumber(number).cores(0).functionsCount(0); offer(pulse.encodedLength());
+                .pulseNumber(number)
+                .cores(0)
+                .functionsCount(0);
+        offer(pulse.encodedLength());
     }
 
     void workerEvent(

@@ -347,7 +347,10 @@ public final class DecisionDriver extends TwoStepDriver {
                 .registrationEpoch(self.registrationEpoch)
                 .lastCommandApplied(self.lastCommand)
                 .lastEventSent(queue.lastSent())
-                .pulseNumber(self.lastMessage + 1).cores(0).functionsCount(0); return sent(worker, pulse.encodedLength()) ? 1 : 0;
+                .pulseNumber(self.lastMessage + 1)
+                .cores(0)
+                .functionsCount(0);
+        return sent(worker, pulse.encodedLength()) ? 1 : 0;
     }
 
     private boolean sent(final int worker, final int encodedLength) {
