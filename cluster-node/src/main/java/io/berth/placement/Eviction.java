@@ -124,7 +124,7 @@ final class Eviction {
             final int worker = state.candidates.get((function + i) % size);
             isFound =
                     mayServe(worker, function)
-                            && isIn(Scope.HEALTHY, worker)
+                            && isIn(Scope.HEALTHY, worker, function)
                             && canEvict(worker, memoryMb)
                             && mayEvictEnough(worker, memoryMb);
         }
@@ -148,9 +148,9 @@ final class Eviction {
         return evictableMb > 0 && availableMb(worker) + evictableMb >= memoryMb;
     }
 
-    private boolean isIn(final Scope scope, final int worker) {
+    private boolean isIn(final Scope scope, final int worker, final int function) {
         return scope == Scope.ALL
-                || !core.startFailures.isSuspect(worker)
+                || !core.startFailures.isSuspectFor(function, worker)
                         && (scope == Scope.HEALTHY || core.starts.choice.hasFreeCore(worker));
     }
 
@@ -170,7 +170,7 @@ final class Eviction {
         int looked = 0;
         for (int i = 0; i < size && looked < MAX_LOOKED_AT; i++) {
             final int worker = state.candidates.get(candidate);
-            if (!mayServe(worker, function) || !isIn(scope, worker)) {
+            if (!mayServe(worker, function) || !isIn(scope, worker, function)) {
                 passedOver++;
             } else {
                 looked++;

@@ -106,7 +106,8 @@ final class Rebalancer {
         final int worker = core.starts.choice.choose(function, zone);
         final int there = worker == NONE ? Integer.MAX_VALUE : core.loads.slowdown(worker);
         if (worker != NONE && core.starts.choice.hasFreeCore(worker)) {
-            if (isWorthMoving(function, slowdown, there) && !core.startFailures.isSuspect(worker)) {
+            if (isWorthMoving(function, slowdown, there)
+                    && !core.startFailures.isSuspectFor(function, worker)) {
                 functions.set(function, FunctionTable.MOVE_AT_NS, state.nowNs() + START_PAUSE_NS);
                 core.scaleUp.take(function);
                 core.sandboxes.start(function, worker, StartCause.REBALANCE);

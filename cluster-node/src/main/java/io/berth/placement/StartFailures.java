@@ -8,6 +8,7 @@ import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
+import io.berth.schemas.protocol.SandboxKind;
 
 /**
  * What failed starts lead to: the function backs off and tries elsewhere first; a worker on which
@@ -68,11 +69,10 @@ final class StartFailures {
      * @return whether a start of the function must not go to the worker in this pass.
      */
     boolean isAvoided(final int function, final int worker, final int pass) {
-        if (workers.get(worker, WorkerTable.FAULTY) == 1
-                && state.cpu.faulty() < state.candidates.size()) {
+        if (isFaultyFor(function, worker) && state.cpu.faulty() < state.candidates.size()) {
             return true; // It is tried only if all are faulty, so that the caller learns the cause.
         }
-        if (isSuspect(worker)) {
+        if (isSuspectFor(function, worker)) {
             return pass < PASSES - 1 || workers.get(worker, WorkerTable.STARTING) > 0;
         }
         return pass == 0
@@ -80,8 +80,18 @@ final class StartFailures {
     }
 
     boolean isSuspect(final int worker) {
-        return workers.get(worker, WorkerTable.SUSPECT_UNTIL_NS) > state.nowNs()
-                || workers.get(worker, WorkerTable.FAULTY) == 1;
+        return workers.get(worker, WorkerTable.SUSPECT_UNTIL_NS) > state.nowNs();
+    }
+
+    /** Whether a start of the function is likely to fail on the worker. */
+    boolean isSuspectFor(final int function, final int worker) {
+        return isSuspect(worker) || isFaultyFor(function, worker);
+    }
+
+    /** Only processes need the disk and the launcher that a fault of the host concerns. */
+    private boolean isFaultyFor(final int function, final int worker) {
+        return workers.get(worker, WorkerTable.FAULTY) == 1
+                && functions.get(function, FunctionTable.KIND) == SandboxKind.PROCESS.value();
     }
 
     /**

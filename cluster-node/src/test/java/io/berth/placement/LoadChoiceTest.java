@@ -267,6 +267,15 @@ class LoadChoiceTest {
     }
 
     @Test
+    void shouldStillStartFunctionsThatNeedNoProcessOnAFaultyWorker() {
+        fleet.worker("small", 1, 64);
+        final Cell.Worker faulty = fleet.worker("faulty", 8);
+        fleet.report(faulty, host -> host.isFaulty = true);
+
+        assertSame(faulty, fleet.call(fleet.cell.function("synthetic")));
+    }
+
+    @Test
     void shouldTryAFaultyWorkerIfThereIsNoOtherSoThatTheCallerLearnsTheCause() {
         final Cell.Worker faulty = fleet.worker("faulty", 8);
         fleet.report(faulty, host -> host.isFaulty = true);

@@ -123,8 +123,8 @@ final class LoadedCell {
                 new PlacementCommands.FunctionSettings(
                         tenant,
                         name,
-                        SandboxKind.HANDLER,
-                        "f.jar#F",
+                        SandboxKind.PROCESS,
+                        "0".repeat(64),
                         timeoutMs * MS,
                         600_000 * MS,
                         0,
