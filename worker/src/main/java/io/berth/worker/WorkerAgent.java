@@ -9,7 +9,6 @@ import io.berth.worker.history.History;
 import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.protocol.HaltReason;
-import io.berth.worker.protocol.LoadListener;
 import io.berth.worker.protocol.RegistrationState;
 import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.protocol.WorkerObserver;
@@ -52,27 +51,6 @@ public final class WorkerAgent implements Agent {
      */
     private static final long HASTY_ATTEMPT_NS = 1_000_000_000L;
 
-    private static final LoadListener NO_LOAD_LISTENER =
-            new LoadListener() {
-                @Override
-                public void onSandboxCpu(
-                        final long id,
-                        final long cpuNs,
-                        final long waitNs,
-                        final boolean isStart) {}
-
-                @Override
-                public void onHostCpu(
-                        final long nowNs,
-                        final int cores,
-                        final int available,
-                        final int idle,
-                        final int speed) {}
-
-                @Override
-                public void onHostFault(final boolean isFaulty) {}
-            };
-
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final AgentInvoker driver;
     private final Aeron aeron;
@@ -87,7 +65,7 @@ public final class WorkerAgent implements Agent {
     private final KeyIntroduction introduction;
     private final PayloadServer payloads;
     private final WorkerCounters counters;
-    private final LoadListener loadListener = NO_LOAD_LISTENER;
+
     private LoadMeter meter;
     private SandboxListener sandboxListener;
     private volatile boolean drainRequested;
@@ -201,7 +179,7 @@ public final class WorkerAgent implements Agent {
         work += payloads.poll();
         nowNs = clock.nanoTime();
         if (meter != null) {
-            meter.poll(nowNs, loadListener);
+            meter.poll(nowNs, protocol.load());
         }
         work += sandboxes.poll(nowNs, sandboxListener);
         sandboxes.startProblems(this::tell);
