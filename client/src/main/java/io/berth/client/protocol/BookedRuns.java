@@ -14,6 +14,12 @@ final class BookedRuns {
     /** At a limit such a request is kept for so long after the last booking came, in ns. */
     static final long AT_LIMIT_NS = 50_000_000L;
 
+    /**
+     * The same for a request without mayWait at feature level 3. It counts against the limits and
+     * causes a start, so it should not outlast its burst for long.
+     */
+    static final long COVER_NS = 100_000_000L;
+
     /** A call without a request slot is overtaken by calls that are at most so much younger. */
     static final long OVERTAKEN_NS = 5_000_000L;
 
@@ -93,7 +99,7 @@ final class BookedRuns {
         final Call call = slot.call;
         slot.isAtLimit = isAtLimit;
         if (slot.isSpare()) {
-            call.deadlineAtNs = Math.min(call.deadlineAtNs, nowNs + keptNs(slot));
+            call.deadlineAtNs = Math.min(call.deadlineAtNs, keptUntilNs(nowNs, slot));
             core.alarm.at(call.deadlineAtNs);
         } else if (slot.isAsking && call.line != null) {
             call.line.onAccepted(call.request.payloadLength());
@@ -108,8 +114,19 @@ final class BookedRuns {
         }
     }
 
-    private static long keptNs(final RequestSlot slot) {
-        return slot.isAtLimit ? AT_LIMIT_NS : UNUSED_NS;
+    private static long keptUntilNs(final long nowNs, final RequestSlot slot) {
+        return slot.isAtLimit ? nowNs + AT_LIMIT_NS : nextCheckNs(nowNs, slot);
+    }
+
+    /** Requests that cover held calls are checked together, as each alarm looks at all slots. */
+    private static long nextCheckNs(final long nowNs, final RequestSlot slot) {
+        return isCounted(slot)
+                ? nowNs + 2 * COVER_NS - Math.floorMod(nowNs, COVER_NS)
+                : nowNs + UNUSED_NS;
+    }
+
+    private static boolean isCounted(final RequestSlot slot) {
+        return slot.holdsCalls && slot.isAsking && !slot.cover.mayWait;
     }
 
     /** Nothing runs under the booking: the call that waits first does, or else it is idle. */
@@ -165,7 +182,7 @@ final class BookedRuns {
             call.outcome.attempts--;
         }
         if (slot.invokeLeft && slot.isAsking) {
-            slot.leaveRequestToAny(nowNs + keptNs(slot));
+            slot.leaveRequestToAny(keptUntilNs(nowNs, slot));
             core.alarm.at(slot.call.deadlineAtNs);
         } else {
             sender.cancelOpen(nowNs, slot);
@@ -262,8 +279,10 @@ final class BookedRuns {
             slot.call.deadlineAtNs = slot.line.bookedNs + AT_LIMIT_NS; // recalls are under way
             core.alarm.at(slot.call.deadlineAtNs);
         } else if (slot.isAsking
-                && slot.cover.isOfUse(nowNs - UNUSED_NS, slot.phase != Phase.SENT)) {
-            slot.call.deadlineAtNs = nowNs + UNUSED_NS;
+                && slot.cover.isOfUse(
+                        nowNs - (isCounted(slot) ? COVER_NS : UNUSED_NS),
+                        slot.phase != Phase.SENT)) {
+            slot.call.deadlineAtNs = nextCheckNs(nowNs, slot);
             core.alarm.at(slot.call.deadlineAtNs);
         } else {
             sender.cancelOpen(nowNs, slot);

@@ -10,7 +10,7 @@ package io.berth.client.protocol;
  * those.
  */
 final class RequestCover {
-    private final boolean mayWait;
+    final boolean mayWait;
 
     private int waiting;
     private int held;

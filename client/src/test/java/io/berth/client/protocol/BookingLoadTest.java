@@ -109,6 +109,24 @@ class BookingLoadTest {
     }
 
     @Test
+    void shouldCancelCoveringRequestsSoonAfterTheBurst() {
+        world.peers.featureLevel = 3;
+        world.connect().welcome(16);
+        world.invoke("cold");
+        world.invoke("hot");
+        world.booked(1, 1, 100);
+        callWithoutMayWait();
+        world.waiting(2, 1);
+        world.result(1, 1, 100, RunEnd.COMPLETED, "");
+        world.out.take();
+
+        world.protocol.poll(world.now + 2 * BookedRuns.COVER_NS);
+
+        assertEquals(
+                1, world.out.take().stream().filter(line -> line.startsWith("cancel 2/1")).count());
+    }
+
+    @Test
     void shouldGiveAHeldCallARequestOfItsOwnWhenItsCoverIsRejected() {
         world.peers.featureLevel = 3;
         world.connect().welcome(16);
