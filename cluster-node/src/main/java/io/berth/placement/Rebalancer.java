@@ -105,7 +105,7 @@ final class Rebalancer {
         functions.set(function, FunctionTable.MOVE_AT_NS, state.nowNs() + RETRY_PAUSE_NS);
         final int worker = core.starts.choice.choose(function, zone);
         final int there = worker == NONE ? Integer.MAX_VALUE : core.loads.slowdown(worker);
-        if (worker != NONE && core.starts.choice.hasFreeCore(worker)) {
+        if (worker != NONE && core.loads.hasUnclaimedCore(worker)) {
             if (isWorthMoving(function, slowdown, there)
                     && !core.startFailures.isSuspectFor(function, worker)) {
                 functions.set(function, FunctionTable.MOVE_AT_NS, state.nowNs() + START_PAUSE_NS);

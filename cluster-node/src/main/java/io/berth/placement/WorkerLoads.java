@@ -101,6 +101,13 @@ final class WorkerLoads {
         return ONE + (slowdown - ONE) * computing / ONE;
     }
 
+    /** Whether the worker's own calls leave a core, which other programs may be using in part. */
+    boolean hasUnclaimedCore(final int worker) {
+        final int cores = workers.get(worker, WorkerTable.CORES);
+        return CpuLoad.isFree(
+                CpuLoad.slowdown(demand(worker), cores > 0 ? cores : state.cpu.meanAvailable()));
+    }
+
     /** Whether the worker has measured unused CPU time, whatever its demand suggests. */
     boolean hasIdleCpu(final int worker) {
         return CpuLoad.hasIdleCpu(

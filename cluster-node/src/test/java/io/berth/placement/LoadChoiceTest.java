@@ -190,6 +190,21 @@ class LoadChoiceTest {
     }
 
     @Test
+    void shouldMoveToAWorkerWhoseCoreOtherProgramsUseInPart() {
+        fleet.worker("a", 1);
+        fleet.worker("b", 1);
+        fleet.call(fleet.computing("f"), 1, LoadedCell.BOOKS);
+        final Said booking = fleet.placed().get(0);
+        final Cell.Worker first = fleet.workerOf(booking);
+        fleet.report(fleet.otherThan(first), host -> host.available = 750);
+        fleet.report(first, host -> host.booked = 1_900);
+
+        first.use(booking, 10, 0);
+
+        assertEquals(1, fleet.startsOn(fleet.otherThan(first)));
+    }
+
+    @Test
     void shouldNotMoveForASmallGainOrAFunctionThatMostlyWaits() {
         fleet.worker("a", 1);
         fleet.worker("b", 1);
