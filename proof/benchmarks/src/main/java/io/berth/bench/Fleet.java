@@ -5,6 +5,7 @@ import static io.berth.wire.InvokeFlags.PREVIOUS_ENDED;
 
 import io.berth.placement.ClientRequests.ClientHello;
 import io.berth.placement.ClientRequests.Invoke;
+import io.berth.placement.LoadReport;
 import io.berth.placement.OperatorRequests.CreateFunction;
 import io.berth.placement.OperatorRequests.QueryStatus;
 import io.berth.placement.OperatorRequests.SetTenant;
@@ -41,6 +42,12 @@ final class Fleet {
     private static final long START_UP_NS = MS;
 
     private static final long RUN_NS = 200 * MS;
+
+    /** Of a run. It is little, so that workers keep a free core however many runs they have. */
+    private static final long CPU_NS = 2 * MS;
+
+    private static final int MILLICORES = 64_000;
+    private static final int SPEED = 1_000;
     private static final int ANY_ZONE = 255;
     private static final int SLOTS = FleetPlan.CLIENTS * FleetPlan.SLOTS_PER_CLIENT;
     private static final int MAX_EVENTS_IN_ENTRY = 32;
@@ -178,8 +185,25 @@ final class Fleet {
         }
     }
 
+    /** Workers report their CPUs and measure every function, so that each decision weighs load. */
+    void reportLoad() {
+        int function = 0;
+        for (int turn = 0; turn < plan.workers() || function < functions; turn++) {
+            advance(STEP_NS);
+            pulse.load().clear();
+            for (int i = 0; i < LoadReport.MAX_FUNCTIONS && function < functions; i++) {
+                pulse.load().add(functionIds[function++], 1, CPU_NS, RUN_NS);
+            }
+            pulse(turn % plan.workers());
+            pulse.load().clear();
+        }
+    }
+
     private void pulse(final int worker) {
         heardNs[worker] = nowNs;
+        pulse.load().cores = MILLICORES;
+        pulse.load().availableCpu = MILLICORES;
+        pulse.load().speed = SPEED;
         pulse.sessionId = workerSessions[worker];
         pulse.workerId = out.workerIds[worker];
         pulse.registrationEpoch = out.registrationEpochs[worker];

@@ -31,6 +31,7 @@ final class FleetBuilder {
         builder.createFunctions();
         builder.registerPeers();
         builder.fillAll();
+        fleet.reportLoad();
         return fleet;
     }
 
