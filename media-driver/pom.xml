@@ -16,5 +16,9 @@
 
   <dependencies>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
+    <!-- For workers and front ends, whose event loops run the media driver. Clients do not need it. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier><scope>test</scope></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -31,6 +31,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     private final ArrivalListener listener;
     private final Predicate<InetAddress> sources;
     private final AtomicCounter bytesReceived;
+    private WatchedSocket socket;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
     private DataHeaderFlyweight data;
@@ -59,7 +60,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     public void openDatagramChannel(final AtomicCounter statusIndicator) {
         super.openDatagramChannel(statusIndicator);
         if (waiter != null) {
-            waiter.add(receiveDatagramChannel);
+            socket = waiter.add(receiveDatagramChannel);
         }
     }
 
@@ -89,10 +90,18 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
+        if (socket != null && !waiter.mayBeReadable(socket)) {
+            return null;
+        }
         if (receiver == null) {
             receiver = DatagramReceiver.of(receiveDatagramChannel, udpChannel.protocolFamily());
         }
-        return receiver.isUsable() ? receiver.receive(buffer) : super.receive(buffer);
+        final InetSocketAddress source =
+                receiver.isUsable() ? receiver.receive(buffer) : super.receive(buffer);
+        if (socket != null) {
+            socket.isReadable = source != null;
+        }
+        return source;
     }
 
     @Override

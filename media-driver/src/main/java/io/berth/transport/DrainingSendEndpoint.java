@@ -33,6 +33,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private final HeartbeatFilter heartbeats = new HeartbeatFilter();
     private final Cork cork;
     private DriverConductorProxy conductor;
+    private WatchedSocket socket;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
     private NakFlyweight nak;
@@ -60,7 +61,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     public void openDatagramChannel(final AtomicCounter statusIndicator) {
         super.openDatagramChannel(statusIndicator);
         if (waiter != null) {
-            waiter.add(receiveDatagramChannel);
+            socket = waiter.add(receiveDatagramChannel);
         }
     }
 
@@ -93,10 +94,18 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
+        if (socket != null && !waiter.mayBeReadable(socket)) {
+            return null;
+        }
         if (receiver == null) {
             receiver = DatagramReceiver.of(receiveDatagramChannel, udpChannel.protocolFamily());
         }
-        return receiver.isUsable() ? receiver.receive(buffer) : super.receive(buffer);
+        final InetSocketAddress source =
+                receiver.isUsable() ? receiver.receive(buffer) : super.receive(buffer);
+        if (socket != null) {
+            socket.isReadable = source != null;
+        }
+        return source;
     }
 
     @Override

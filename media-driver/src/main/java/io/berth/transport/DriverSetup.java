@@ -56,6 +56,9 @@ public final class DriverSetup {
     /** Of the values of the counters of a stream: eight at most. */
     private static final int STREAM_LENGTH = 8 * CountersReader.COUNTER_LENGTH;
 
+    /** Up to this number of sockets Aeron asks each endpoint, and makes no selection. */
+    private static final String ALL_SOCKETS = Integer.toString(Integer.MAX_VALUE);
+
     private DriverSetup() {}
 
     /**
@@ -183,6 +186,22 @@ public final class DriverSetup {
                 Math.max(
                         Configuration.COUNTERS_VALUES_BUFFER_LENGTH_MIN,
                         BitUtil.findNextPositivePowerOfTwo(streams * STREAM_LENGTH)));
+    }
+
+    /**
+     * Has drivers read only the sockets that their {@link SocketWaiter} has found readable. A cycle
+     * then makes at most one selection, where Aeron makes one for its sender and one for its
+     * receiver. Aeron has the setting for this once per process: so this is for the main method of
+     * a process whose drivers all have a waiter, before it makes the first one.
+     */
+    public static void readOnlyReadableSockets() {
+        System.getProperties()
+                .putIfAbsent(TransportPoller.ITERATION_THRESHOLD_PROP_NAME, ALL_SOCKETS);
+    }
+
+    static boolean readsOnlyReadableSockets() {
+        return ALL_SOCKETS.equals(
+                System.getProperty(TransportPoller.ITERATION_THRESHOLD_PROP_NAME));
     }
 
     /**

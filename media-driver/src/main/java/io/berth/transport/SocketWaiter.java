@@ -3,6 +3,7 @@ package io.berth.transport;
 import io.aeron.driver.media.UdpChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
@@ -38,6 +39,8 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     private final Selector selector;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Consumer<SelectionKey> onReady = this::onReady;
+    private final Consumer<SelectionKey> markReadable = key -> socketOf(key).isReadable = true;
+    private final boolean tellsReadable;
     private final List<SelectionKey> muted = new ArrayList<>();
     private final List<Cork> corked = new ArrayList<>();
     private Function<UdpChannel, CorkRule> corkRules = channel -> null;
@@ -49,14 +52,25 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     private boolean fruitless;
     private int fruitlessWaits;
     private long mutedSinceNs;
+    private long selections;
+    private boolean hasNewSocket;
 
-    private SocketWaiter(final Selector selector) {
+    private SocketWaiter(final Selector selector, final boolean tellsReadable) {
         this.selector = selector;
+        this.tellsReadable = tellsReadable;
     }
 
     public static SocketWaiter open() {
+        return open(DriverSetup.readsOnlyReadableSockets());
+    }
+
+    /**
+     * @param tellsReadable whether the driver asks about each socket, and makes no selection
+     *     itself.
+     */
+    static SocketWaiter open(final boolean tellsReadable) {
         try {
-            return new SocketWaiter(Selector.open());
+            return new SocketWaiter(Selector.open(), tellsReadable);
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -103,12 +117,91 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     }
 
     /** A channel that does not block. On the driver's thread. */
-    void add(final DatagramChannel channel) {
+    WatchedSocket add(final DatagramChannel channel) {
+        final WatchedSocket socket = new WatchedSocket();
         try {
-            channel.register(selector, SelectionKey.OP_READ);
+            channel.register(selector, SelectionKey.OP_READ, socket);
+            hasNewSocket = true;
         } catch (final ClosedChannelException ignored) {
             // It has nothing to wait for.
         }
+        return socket;
+    }
+
+    /**
+     * Returns whether a read of the socket is worth its system call. The driver asks about each
+     * socket once in a cycle. So a second question about a socket begins a new cycle, for which one
+     * selection looks at all sockets.
+     */
+    boolean mayBeReadable(final WatchedSocket socket) {
+        if (!tellsReadable || socket.isReadable || socket.isMuted) {
+            return true;
+        }
+        if (socket.askedAfter == selections) {
+            selectNow(markReadable);
+        }
+        socket.askedAfter = selections;
+        return socket.isReadable;
+    }
+
+    private void selectNow(final Consumer<SelectionKey> action) {
+        selections++;
+        try {
+            selector.selectNow(action);
+        } catch (final IOException ignored) {
+            // The next cycle selects again.
+        }
+    }
+
+    private static WatchedSocket socketOf(final SelectionKey key) {
+        return (WatchedSocket) key.attachment();
+    }
+
+    /** Returns the descriptor of its epoll instance, or -1 if it has none or the JDK hides it. */
+    int descriptor() {
+        try {
+            final Field descriptor = selector.getClass().getDeclaredField("epfd");
+            descriptor.setAccessible(true);
+            return descriptor.getInt(selector);
+        } catch (final ReflectiveOperationException | RuntimeException hidden) {
+            return -1;
+        }
+    }
+
+    /**
+     * Takes the place of {@link #await} for a thread that watches the {@link #descriptor}.
+     *
+     * @param isReadable whether the descriptor is readable.
+     */
+    void beginTurn(final boolean isReadable) {
+        if (isReadable || !muted.isEmpty()) {
+            unmuteIfDue();
+            fruitless = false;
+            selectNow(onReady);
+            fruitlessWaits = fruitless ? fruitlessWaits + 1 : 0;
+        } else {
+            selections++; // The descriptor will tell of what has arrived since.
+        }
+    }
+
+    /**
+     * Ends a turn without work, after which the thread only watches the {@link #descriptor}.
+     *
+     * @return the time until the driver needs a turn, at most the given one.
+     */
+    long endTurn(final long mostNs) {
+        if (hasNewSocket) {
+            hasNewSocket = false;
+            selectNow(markReadable); // Only a selection tells the kernel of it.
+        }
+        return untilDueNs(mostNs);
+    }
+
+    /** Sends what is due. Returns the time until the driver needs a turn, at most the given one. */
+    private long untilDueNs(final long mostNs) {
+        final long longestNs = pollCorks(mostNs);
+        often = often && System.nanoTime() - oftenUntilNs < 0;
+        return Math.min(longestNs, blind ? BLIND_NS : often ? OFTEN_NS : longestNs);
     }
 
     /** Before the channel is closed. On the driver's thread. */
@@ -165,16 +258,13 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
 
     @Override
     public void await(final long mostNs) {
-        final long longestNs = pollCorks(mostNs);
-        if (!muted.isEmpty() && System.nanoTime() - mutedSinceNs >= MUTED_NS) {
-            unmute();
-        }
-        often = often && System.nanoTime() - oftenUntilNs < 0;
+        final long longestNs = untilDueNs(mostNs);
+        unmuteIfDue();
         fruitless = false;
         waiting = true;
         try {
             if (!woken.get()) {
-                select(often ? Math.min(longestNs, OFTEN_NS) : longestNs);
+                select(longestNs);
             }
         } finally {
             waiting = false;
@@ -187,10 +277,11 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     private void select(final long longestNs) {
         // A selector counts in milliseconds, and takes 0 for ever.
         final long longestMs = TimeUnit.NANOSECONDS.toMillis(longestNs);
-        if (longestMs == 0 || blind) {
+        if (longestMs == 0) {
             LockSupport.parkNanos(this, Math.min(longestNs, BLIND_NS));
             return;
         }
+        selections++;
         try {
             selector.select(onReady, longestMs);
         } catch (final IOException failure) {
@@ -199,11 +290,13 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     }
 
     private void onReady(final SelectionKey key) {
+        socketOf(key).isReadable = true;
         fruitless = true;
         if (fruitlessWaits >= MOST_FRUITLESS) {
             try {
                 key.interestOps(0);
                 muted.add(key);
+                socketOf(key).isMuted = true;
                 mutedSinceNs = System.nanoTime();
             } catch (final CancelledKeyException ignored) {
                 // It is gone already.
@@ -211,9 +304,13 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         }
     }
 
-    private void unmute() {
+    private void unmuteIfDue() {
+        if (muted.isEmpty() || System.nanoTime() - mutedSinceNs < MUTED_NS) {
+            return;
+        }
         for (int i = muted.size() - 1; i >= 0; i--) {
             final SelectionKey key = muted.remove(i);
+            socketOf(key).isMuted = false;
             try {
                 key.interestOps(SelectionKey.OP_READ);
             } catch (final CancelledKeyException ignored) {

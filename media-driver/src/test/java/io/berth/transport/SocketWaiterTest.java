@@ -1,6 +1,7 @@
 package io.berth.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -21,15 +22,16 @@ class SocketWaiterTest {
     private static final long FOR_EVER_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long SHORT_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private final SocketWaiter waiter = SocketWaiter.open();
+    private final SocketWaiter waiter = SocketWaiter.open(true);
     private DatagramChannel socket;
     private DatagramChannel sender;
+    private WatchedSocket watched;
 
     @BeforeEach
     void open() throws IOException {
         socket = channel();
         sender = channel();
-        waiter.add(socket);
+        watched = waiter.add(socket);
     }
 
     @AfterEach
@@ -104,6 +106,42 @@ class SocketWaiterTest {
         send();
 
         waiter.await(FOR_EVER_NS);
+    }
+
+    @Test
+    void shouldFindADatagramForADriverThatNeverWaits() {
+        assertFalse(waiter.mayBeReadable(watched));
+
+        send();
+
+        while (!waiter.mayBeReadable(watched)) {
+            assertFalse(Thread.interrupted(), "the datagram was not found");
+        }
+    }
+
+    @Test
+    void shouldMakeNoSelectionForTheFirstCycleOfATurnWithoutNews() {
+        send();
+        waiter.await(FOR_EVER_NS);
+        assertTrue(waiter.mayBeReadable(watched));
+        watched.isReadable = false;
+
+        waiter.beginTurn(false);
+
+        assertFalse(waiter.mayBeReadable(watched));
+        assertTrue(waiter.mayBeReadable(watched));
+    }
+
+    @Test
+    void shouldHaveASocketReadThatItDoesNotWatchAtPresent() throws IOException {
+        send();
+        for (int i = 0; i <= SocketWaiter.MOST_FRUITLESS; i++) {
+            waiter.await(FOR_EVER_NS);
+        }
+        socket.receive(ByteBuffer.allocate(8));
+        watched.isReadable = false;
+
+        assertTrue(waiter.mayBeReadable(watched));
     }
 
     @Test
