@@ -7,6 +7,7 @@ import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Rejection;
 import io.berth.config.JdkAccess;
 import io.berth.transport.AdaptiveSpin;
+import io.berth.transport.DutyCycle;
 import io.berth.wire.PayloadLimits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,6 +58,7 @@ public final class BerthClient implements AutoCloseable {
     private final Consumer<PendingCall> taker = this::take;
     private final ErrorHandler errorHandler;
     private final InvokeClient client;
+    private final DutyCycle cycle;
     private final Thread thread;
     private volatile boolean closing;
     private volatile boolean ready;
@@ -65,6 +67,7 @@ public final class BerthClient implements AutoCloseable {
     private BerthClient(final InvokeClientContext context) {
         errorHandler = context.errorHandler();
         client = InvokeClient.connect(context.clone().runsDriver(true).listener(new Listener()));
+        cycle = client.newDutyCycle();
         thread = new Thread(this::run, "berth-client");
         thread.setDaemon(true);
     }
@@ -136,7 +139,7 @@ public final class BerthClient implements AutoCloseable {
         try {
             while (!payload.isFull() && !call.isDone()) {
                 payload.readFrom(in);
-                client.wake();
+                cycle.wake();
             }
         } finally {
             if (!payload.isFull()) {
@@ -159,7 +162,7 @@ public final class BerthClient implements AutoCloseable {
     public ResultStream stream(
             final String function, final PayloadSource payload, final InvokeOptions options) {
         final PendingCall call = new PendingCall(this, function, payload, options);
-        call.stream = new ResultStream(call, client::wake);
+        call.stream = new ResultStream(call, cycle::wake);
         return start(call, payload.payloadLength()).stream;
     }
 
@@ -180,7 +183,7 @@ public final class BerthClient implements AutoCloseable {
             if (closing) {
                 call.end(EndReason.CLIENT_CLOSED);
             } else if (handOver.offer(call)) {
-                client.wake();
+                cycle.wake();
             } else {
                 call.end(EndReason.CLIENT_QUEUE_FULL);
             }
@@ -213,8 +216,8 @@ public final class BerthClient implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
-        client.wake();
-        if (Thread.currentThread() == thread) {
+        cycle.wake();
+        if (Thread.currentThread() == thread || cycle.isInTurn()) {
             return;
         }
         boolean interrupted = false;
@@ -231,18 +234,17 @@ public final class BerthClient implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the client's duty cycle, so that the event loops of Berth's front end can borrow it.
+     * This method is internal, and may change in any release.
+     */
+    public DutyCycle dutyCycle() {
+        return cycle;
+    }
+
     private void run() {
         try {
-            while (!closing && !client.isClosed()) {
-                int work = handOver.drain(taker, DRAIN_LIMIT);
-                clearInterrupt();
-                work += client.doWork();
-                ready = client.isReady();
-                if (settled != client.isSettled()) {
-                    settled = !settled;
-                }
-                client.idle(work, Long.MAX_VALUE);
-            }
+            cycle.run(new Turns());
         } catch (final RuntimeException ex) {
             errorHandler.onError(ex);
         } finally {
@@ -318,10 +320,39 @@ public final class BerthClient implements AutoCloseable {
                 // A full queue loses the cancel: the call then ends by its deadline, which holds in
                 // any case.
                 handOver.offer(call);
-                client.wake();
+                cycle.wake();
             }
         } finally {
             entering.decrementAndGet();
+        }
+    }
+
+    private final class Turns implements DutyCycle.Duty {
+        @Override
+        public int doWork() {
+            int work = handOver.drain(taker, DRAIN_LIMIT);
+            clearInterrupt();
+            work += client.doWork();
+            ready = client.isReady();
+            if (settled != client.isSettled()) {
+                settled = !settled;
+            }
+            return work;
+        }
+
+        @Override
+        public void idle(final int work) {
+            client.idle(work, Long.MAX_VALUE);
+        }
+
+        @Override
+        public long longestWaitNs() {
+            return client.untilDueNs();
+        }
+
+        @Override
+        public boolean isOver() {
+            return closing || client.isClosed();
         }
     }
 

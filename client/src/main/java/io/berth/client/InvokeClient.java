@@ -15,6 +15,7 @@ import io.berth.client.transport.PayloadConnections;
 import io.berth.client.transport.RunPublisher;
 import io.berth.client.transport.StreamPair;
 import io.berth.config.JdkAccess;
+import io.berth.transport.DutyCycle;
 import io.berth.wire.Qualifier;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
@@ -218,6 +219,18 @@ public final class InvokeClient implements AutoCloseable {
             work = doWork();
         }
         return true;
+    }
+
+    DutyCycle newDutyCycle() {
+        return driver.newDutyCycle();
+    }
+
+    /**
+     * Returns the time until the next turn is due, for a thread that does not call {@link #idle}.
+     */
+    long untilDueNs() {
+        callersLongestNs = Long.MAX_VALUE;
+        return ClientDriver.boundWaitNs(longestWaitNs());
     }
 
     private long longestWaitNs() {

@@ -4,6 +4,7 @@ import io.berth.client.transport.KeyFinder;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessLog;
 import io.berth.metrics.HttpAddress;
+import io.berth.transport.DriverSetup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,7 @@ public final class BerthFrontEnd {
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         // Else it looks for a network card to name its channels by, and warns where there is none.
         System.getProperties().putIfAbsent("io.netty.machineId", "02:00:00:00:00:00");
+        DriverSetup.readOnlyReadableSockets();
         try {
             exitCode = run(FrontEndSettings.load(Path.of(args[0]), log), log);
         } catch (final ConfigurationException problem) {

@@ -20,6 +20,7 @@ import io.berth.front.repeat.OnceInvoker;
 import io.berth.front.url.UrlRoutes;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
+import io.berth.transport.EpollLoop;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +46,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         ? new LoopbackGate()
                         : new KeyGate(settings.accessKeys(), Clock.systemUTC());
         server = new HttpServer(routes(), gate, settings.limits(), log);
+        server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
     }
 
     private Routes routes() {

@@ -6,6 +6,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
+import io.berth.transport.DutyCycle;
 import io.berth.transport.PacedWaiter;
 import io.berth.transport.ParkingWaiter;
 import io.berth.transport.SocketWaiter;
@@ -192,11 +193,21 @@ public final class ClientDriver implements AutoCloseable {
     public IdleStrategy newPeersStrategy(final LongSupplier longestNs) {
         if (invoker != null) {
             return new WaitingIdleStrategy(
-                    sockets, () -> Math.min(longestNs.getAsLong(), DRIVERS_LONGEST_NS), () -> {});
+                    sockets, () -> boundWaitNs(longestNs.getAsLong()), () -> {});
         }
         return sockets == null
                 ? newIdleStrategy()
                 : new WaitingIdleStrategy(new PacedWaiter(peer), longestNs, sockets::wake);
+    }
+
+    /** Shortens a wait of the thread that runs the driver to what the driver allows. */
+    public static long boundWaitNs(final long longestNs) {
+        return Math.min(longestNs, DRIVERS_LONGEST_NS);
+    }
+
+    /** Returns a duty cycle for the thread that polls. It can be lent if it runs the driver. */
+    public DutyCycle newDutyCycle() {
+        return new DutyCycle(invoker == null ? null : sockets, this::wake);
     }
 
     /**

@@ -6,14 +6,16 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http.HttpDecoderConfig;
-import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
@@ -31,15 +33,13 @@ public final class HttpServer implements AutoCloseable {
     /** Tells a connection to take no further request. */
     static final Object DRAIN = new Object();
 
-    private static final int MAX_LINE = 8 << 10;
-    private static final int MAX_HEADERS = 16 << 10;
     private static final long DRAIN_POLL_NS = 5_000_000;
 
     private final EventLoopGroup threads =
             new MultiThreadIoEventLoopGroup(
                     THREADS,
                     new DefaultThreadFactory("berth-front-http", true),
-                    NioIoHandler.newFactory());
+                    Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     private final ChannelGroup connections = new DefaultChannelGroup(threads.next());
     private final HttpLimits limits;
     final Traffic traffic;
@@ -68,8 +68,12 @@ public final class HttpServer implements AutoCloseable {
         final ChannelFuture bound =
                 new ServerBootstrap()
                         .group(threads)
-                        .channel(NioServerSocketChannel.class)
+                        .channel(
+                                Epoll.isAvailable()
+                                        ? EpollServerSocketChannel.class
+                                        : NioServerSocketChannel.class)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
+                        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                         .childHandler(
                                 new ChannelInitializer<>() {
                                     @Override
@@ -86,14 +90,16 @@ public final class HttpServer implements AutoCloseable {
         return ((InetSocketAddress) listener.localAddress()).getPort();
     }
 
+    /** Gives each event loop of this server to the consumer. */
+    public void forEachLoop(final Consumer<EventLoop> consumer) {
+        threads.forEach(loop -> consumer.accept((EventLoop) loop));
+    }
+
     private void accept(final Channel channel) {
         connections.add(channel);
         channel.pipeline()
                 .addLast(
-                        new HttpRequestDecoder(
-                                new HttpDecoderConfig()
-                                        .setMaxInitialLineLength(MAX_LINE)
-                                        .setMaxHeaderSize(MAX_HEADERS)),
+                        new RequestDecoder(),
                         new HttpResponseEncoder(),
                         new Connection(dispatcher, traffic, limits));
     }

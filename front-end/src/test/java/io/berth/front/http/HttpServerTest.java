@@ -14,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -94,6 +95,25 @@ class HttpServerTest {
         assertEquals("200 a:b+c/d/e", peer.answer().summary());
         assertEquals("200 abc", peer.answer().summary());
         assertEquals("200 on", peer.send(request("POST /echo/", "on")).answer().summary());
+    }
+
+    @Test
+    void shouldGiveAnAnswerThatIsReadyToAPeerThatHasStoppedSending() throws Exception {
+        routes.add("GET", "/ready", request -> CompletableFuture.completedFuture(text("yes")));
+        serve(Served.ROOMY);
+        final Peer peer = served.connect();
+        awaitConnections(1);
+        // The server is to find the request and the end of the input together.
+        final Semaphore sent = new Semaphore(0);
+        served.server.forEachLoop(loop -> loop.execute(sent::acquireUninterruptibly));
+        try {
+            peer.send(request("GET /ready", "")).shutDownOutput();
+        } finally {
+            sent.release(HttpServer.THREADS);
+        }
+
+        assertEquals("200 yes", peer.answer().summary());
+        assertEquals("", peer.rest());
     }
 
     @Test

@@ -52,6 +52,12 @@ public final class Peer implements AutoCloseable {
         return this;
     }
 
+    /** Ends what it sends, and still reads. */
+    Peer shutDownOutput() throws IOException {
+        socket.shutdownOutput();
+        return this;
+    }
+
     public Answer head() throws IOException {
         final int status = Integer.parseInt(line().split(" ")[1]);
         final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

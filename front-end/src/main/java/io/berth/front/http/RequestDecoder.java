@@ -1,0 +1,54 @@
+package io.berth.front.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+
+/**
+ * Decodes the requests of a connection, and closes it when the peer stops sending. The epoll
+ * transport reads all that such a peer has sent at once, even while reading is paused. That must
+ * neither fill the heap nor cost the peer an answer that is ready.
+ */
+final class RequestDecoder extends HttpRequestDecoder {
+    private static final int MAX_LINE = 8 << 10;
+    private static final int MAX_HEADERS = 16 << 10;
+
+    /** A few reads may be under way when reading is paused. */
+    static final int MAX_UNASKED_BYTES = 256 << 10;
+
+    private int unaskedBytes;
+
+    RequestDecoder() {
+        super(
+                new HttpDecoderConfig()
+                        .setMaxInitialLineLength(MAX_LINE)
+                        .setMaxHeaderSize(MAX_HEADERS));
+    }
+
+    @Override
+    public void channelRead(final ChannelHandlerContext context, final Object message)
+            throws Exception {
+        final ByteBuf bytes = (ByteBuf) message;
+        unaskedBytes =
+                context.channel().config().isAutoRead() ? 0 : unaskedBytes + bytes.readableBytes();
+        if (unaskedBytes > MAX_UNASKED_BYTES) {
+            bytes.release();
+            context.close();
+        } else {
+            super.channelRead(context, bytes);
+        }
+    }
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext context, final Object event)
+            throws Exception {
+        if (event == ChannelInputShutdownEvent.INSTANCE) {
+            // An answer that was made at once is a task before this one.
+            context.executor().execute(context::close);
+        } else {
+            super.userEventTriggered(context, event);
+        }
+    }
+}
