@@ -5,6 +5,9 @@ import io.berth.config.ProcessLog;
 import io.berth.logs.LogQuery;
 import io.berth.metrics.MetricsServer;
 import io.berth.repeat.Look;
+import io.berth.transport.DriverSetup;
+import io.berth.transport.DutyCycle;
+import io.berth.transport.EpollLoop;
 import io.berth.transport.SocketWaiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.KeyWatch;
@@ -57,6 +60,7 @@ public final class BerthWorker {
             System.exit(USAGE);
         }
         final ProcessLog log = new ProcessLog(System.err, "berth worker");
+        DriverSetup.readOnlyReadableSockets();
         final int code;
         try {
             code = new BerthWorker().run(WorkerContext.load(Path.of(args[0]), log));
@@ -103,17 +107,21 @@ public final class BerthWorker {
                             driver.errors(),
                             log,
                             history,
-                            driver.waiter()::wake,
+                            driver.cycle()::wake,
                             logs,
                             processes);
             agent.measureBy(meter);
             monitor.watch(agent.counters(), meter);
+            if (!context.spins()) {
+                processes.eventLoop().thenAccept(loop -> EpollLoop.offer(driver.cycle(), loop));
+            }
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
             try (WorkerControl control = control(context, agent, logs, log)) {
                 exitCode =
                         work(
+                                driver.cycle(),
                                 idleStrategy(context, agent, driver.waiter()),
                                 agent,
                                 log,
@@ -188,19 +196,13 @@ public final class BerthWorker {
     }
 
     private static int work(
+            final DutyCycle cycle,
             final IdleStrategy idle,
             final WorkerAgent agent,
             final ProcessLog log,
             final ProcessLog out) {
-        boolean isReady = false;
         try {
-            while (agent.haltReason() == null) {
-                idle.idle(agent.doWork());
-                if (!isReady && agent.isRegistered()) {
-                    isReady = true;
-                    out.accept("ready");
-                }
-            }
+            cycle.run(new WorkerDuty(agent, idle, () -> out.accept("ready")));
             agent.onClose();
         } catch (final OutOfMemoryError problem) {
             log.accept(

@@ -32,9 +32,9 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * The worker's one thread: media driver and Aeron client (both by invoker), the session with the
- * balancer, payloads, sandboxes and the protocol. Only {@link #requestDrain} may be called from
- * another thread.
+ * The work of the worker's thread, which is whichever thread runs its duty cycle: media driver and
+ * Aeron client (both by invoker), the session with the balancer, payloads, sandboxes and the
+ * protocol. Only {@link #requestDrain} may be called from another thread.
  */
 public final class WorkerAgent implements Agent {
     private static final long PUBLISH_INTERVAL_NS = 20_000_000L;

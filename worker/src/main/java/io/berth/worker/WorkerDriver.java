@@ -6,6 +6,7 @@ import io.aeron.driver.ThreadingMode;
 import io.berth.client.transport.IngressEndpoints;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
+import io.berth.transport.DutyCycle;
 import io.berth.transport.SocketWaiter;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -28,6 +29,7 @@ final class WorkerDriver implements AutoCloseable {
 
     private final AtomicLong errors = new AtomicLong();
     private final SocketWaiter waiter;
+    private final DutyCycle cycle;
     private final DriverDirectory directory;
     private final MediaDriver driver;
     private final Aeron aeron;
@@ -42,6 +44,7 @@ final class WorkerDriver implements AutoCloseable {
                     log.accept("error: " + problem);
                 };
         waiter = SocketWaiter.open();
+        cycle = new DutyCycle(waiter, waiter::wake);
         try {
             driver = directory.launch(driverContext(context, errorHandler), FIRST_STREAMS_LENGTH);
             aeron =
@@ -72,6 +75,11 @@ final class WorkerDriver implements AutoCloseable {
     /** With which the thread that runs the driver waits. */
     SocketWaiter waiter() {
         return waiter;
+    }
+
+    /** The duty cycle that runs the driver. */
+    DutyCycle cycle() {
+        return cycle;
     }
 
     Aeron aeron() {

@@ -17,7 +17,8 @@ final class JavaCommand {
                     "-XX:+ExitOnOutOfMemoryError",
                     JdkAccess.FLAG,
                     "--enable-native-access=ALL-UNNAMED",
-                    // Can be left out: with it, datagrams are read without garbage.
+                    // Can be left out: with it, datagrams are read without garbage, and an event
+                    // loop can watch the sockets of a media driver.
                     "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
 
     private JavaCommand() {}

@@ -10,7 +10,10 @@ import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.RunLog;
 import io.berth.worker.sandbox.SandboxSpec;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -35,6 +38,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
                         thread.setDaemon(true);
                         return thread;
                     });
+    private final CompletableFuture<EventLoop> eventLoop = new CompletableFuture<>();
     private CodeCache cache;
     private volatile Launcher launcher;
     private boolean isClosed;
@@ -101,8 +105,14 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
                             settings.isolation(),
                             settings.makeDirectory().resolve(SandboxDirectory.GUESTS),
                             line -> log.accept("warning: " + line));
+            eventLoop.complete(launcher.eventLoop());
         }
         return launcher;
+    }
+
+    /** Completes with the event loop of the Runtime API, when the first sandbox starts. */
+    public CompletionStage<EventLoop> eventLoop() {
+        return eventLoop;
     }
 
     Runtimes runtimes() {
