@@ -5,98 +5,105 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.berth.wire.CallAttributes;
 import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.SandboxSpec;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpVersion;
-import io.netty.util.AsciiString;
 import java.util.HexFormat;
 import java.util.UUID;
 
 /** What the Runtime API answers. Names of headers are spelled as Lambda does: scripts grep them. */
 final class RuntimeAnswers {
     /** Some clients read the body of a 202. */
-    private static final byte[] OK = "{\"status\":\"OK\"}".getBytes(UTF_8);
+    private static final byte[] STATUS_OK = "{\"status\":\"OK\"}".getBytes(UTF_8);
+
+    private static final int USUAL_HEAD = 384;
 
     private static final String ARN =
             "arn:aws:lambda:" + Runtimes.REGION + ":000000000000:function:";
-    private static final AsciiString TYPE = AsciiString.cached("Content-Type");
-    private static final AsciiString JSON = AsciiString.cached("application/json");
-    private static final AsciiString LENGTH = AsciiString.cached("Content-Length");
-    private static final AsciiString REQUEST_ID =
-            AsciiString.cached("Lambda-Runtime-Aws-Request-Id");
-    private static final AsciiString DEADLINE = AsciiString.cached("Lambda-Runtime-Deadline-Ms");
-    private static final AsciiString INVOKED_ARN =
-            AsciiString.cached("Lambda-Runtime-Invoked-Function-Arn");
-    private static final AsciiString INVOCATION_ID = AsciiString.cached("Berth-Invocation-Id");
+
+    static final RuntimeAnswer OK = json(HttpResponseStatus.OK, STATUS_OK);
+    static final RuntimeAnswer ACCEPTED = json(HttpResponseStatus.ACCEPTED, STATUS_OK);
+    static final RuntimeAnswer CONTINUE =
+            RuntimeAnswer.of(new StringBuilder("HTTP/1.1 100 Continue\r\n"), new byte[0]);
 
     private RuntimeAnswers() {}
 
-    static FullHttpResponse ok(final HttpResponseStatus status) {
-        return json(status, OK);
-    }
-
-    static FullHttpResponse refusal(
+    static RuntimeAnswer refusal(
             final HttpResponseStatus status, final String type, final String message) {
         return json(status, FunctionError.of(type, message).body());
     }
 
-    static FullHttpResponse outOfOrder(final String message) {
+    static RuntimeAnswer outOfOrder(final String message) {
         return refusal(HttpResponseStatus.FORBIDDEN, "InvalidStateTransition", message);
     }
 
-    static FullHttpResponse event(final SandboxSpec spec, final Run run, final ByteBuf payload) {
+    /**
+     * @param payload is empty where the caller writes the payload itself.
+     * @param length of the payload.
+     */
+    static RuntimeAnswer event(
+            final SandboxSpec spec, final Run run, final byte[] payload, final int length) {
         final CallAttributes given = run.attributes();
-        final FullHttpResponse answer = json(HttpResponseStatus.OK, payload);
-        answer.headers()
-                .add(REQUEST_ID, run.requestId())
-                .add(
-                        DEADLINE,
-                        Long.toString(System.currentTimeMillis() + run.remainingNs() / 1_000_000))
-                .add(
-                        INVOKED_ARN,
-                        ascii(
-                                given.invokedArn().isBlank()
-                                        ? ARN + spec.name()
-                                        : given.invokedArn()))
-                .add(INVOCATION_ID, Long.toString(run.invocationId()));
+        final StringBuilder lines =
+                jsonHead("200 OK", length)
+                        .append("Lambda-Runtime-Aws-Request-Id: ")
+                        .append(run.requestId())
+                        .append("\r\nLambda-Runtime-Deadline-Ms: ")
+                        .append(System.currentTimeMillis() + run.remainingNs() / 1_000_000)
+                        .append("\r\nLambda-Runtime-Invoked-Function-Arn: ")
+                        .append(
+                                ascii(
+                                        given.invokedArn().isBlank()
+                                                ? ARN + spec.name()
+                                                : given.invokedArn()))
+                        .append("\r\nBerth-Invocation-Id: ")
+                        .append(run.invocationId());
         if (!given.traceId().isEmpty()) {
-            answer.headers().add("Lambda-Runtime-Trace-Id", ascii(given.traceId()));
+            lines.append("\r\nLambda-Runtime-Trace-Id: ").append(ascii(given.traceId()));
         }
         if (!given.clientContext().isEmpty()) {
-            answer.headers().add("Lambda-Runtime-Client-Context", ascii(given.clientContext()));
+            lines.append("\r\nLambda-Runtime-Client-Context: ")
+                    .append(ascii(given.clientContext()));
         }
-        return answer;
+        return RuntimeAnswer.of(lines.append("\r\n"), payload);
     }
 
-    static FullHttpResponse extensionRegistered(final SandboxSpec spec) {
-        final String body =
+    static RuntimeAnswer extensionRegistered(final SandboxSpec spec) {
+        final byte[] body =
                 "{\"functionName\":%s,\"functionVersion\":\"%s\",\"handler\":\"\"}"
-                        .formatted(FunctionError.quoted(spec.bareName()), spec.qualifier());
-        final FullHttpResponse answer = json(HttpResponseStatus.OK, body.getBytes(UTF_8));
-        answer.headers()
-                .add(
-                        "Lambda-Extension-Identifier",
-                        new UUID(spec.functionId(), spec.id()).toString());
-        return answer;
+                        .formatted(FunctionError.quoted(spec.bareName()), spec.qualifier())
+                        .getBytes(UTF_8);
+        return RuntimeAnswer.of(
+                jsonHead("200 OK", body.length)
+                        .append("Lambda-Extension-Identifier: ")
+                        .append(new UUID(spec.functionId(), spec.id()))
+                        .append("\r\n"),
+                body);
     }
 
-    private static FullHttpResponse json(final HttpResponseStatus status, final byte[] body) {
-        return json(status, Unpooled.wrappedBuffer(body));
+    private static RuntimeAnswer json(final HttpResponseStatus status, final byte[] body) {
+        return RuntimeAnswer.of(jsonHead(status.toString(), body.length), body);
     }
 
     /** The type is this whatever the body: the core of the official clients crashes without it. */
-    private static FullHttpResponse json(final HttpResponseStatus status, final ByteBuf body) {
-        final FullHttpResponse answer =
-                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body);
-        answer.headers().add(TYPE, JSON).addInt(LENGTH, body.readableBytes());
-        return answer;
+    private static StringBuilder jsonHead(final String status, final int length) {
+        return new StringBuilder(USUAL_HEAD)
+                .append("HTTP/1.1 ")
+                .append(status)
+                .append("\r\nContent-Type: application/json\r\nContent-Length: ")
+                .append(length)
+                .append("\r\n");
     }
 
     /** A caller's text as one line of ASCII; JSON keeps its meaning. */
     private static String ascii(final String text) {
+        for (final char c : text.toCharArray()) {
+            if (c <= ' ' || c > '~') {
+                return escaped(text);
+            }
+        }
+        return text;
+    }
+
+    private static String escaped(final String text) {
         final StringBuilder line = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
             final char c = text.charAt(i);

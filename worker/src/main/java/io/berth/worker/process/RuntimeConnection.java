@@ -1,39 +1,34 @@
 package io.berth.worker.process;
 
 import io.berth.wire.PayloadLimits;
+import io.berth.worker.protocol.PayloadLoan;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpRequestDecoder;
-import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.AsciiString;
+import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.Semaphore;
 
 /** One connection of a guest to its Runtime API: routes, and what a connection may cost. */
-final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
+final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     static final AsciiString ERROR_TYPE = AsciiString.cached("lambda-runtime-function-error-type");
 
-    private static final String INVOCATION = "/2018-06-01/runtime/invocation/";
-    private static final String NEXT = INVOCATION + "next";
+    static final String INVOCATION = "/2018-06-01/runtime/invocation/";
+    static final String NEXT = INVOCATION + "next";
 
     /** Clients put the cause of an error, up to 1 MB of it, into a header. */
     private static final int LONGEST_HEAD = (1 << 20) + (64 << 10);
@@ -50,6 +45,7 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
     private int undecodedBytes;
     private boolean hasPermit;
     private boolean keepsAlive;
+    private boolean isFlushScheduled;
 
     /** It waits for an event of extensions, which never comes. */
     private boolean isExtension;
@@ -57,7 +53,7 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
     // of the request that is being read
     private HttpRequest request;
     private long bodyLength;
-    private FullHttpResponse decided;
+    private RuntimeAnswer decided;
     private ProcessRun posting;
     private ResultUpload upload;
     private ByteArrayOutputStream body;
@@ -67,7 +63,7 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.session = session;
         this.channel = channel;
         this.longHeads = longHeads;
-        answers = new AnswerQueue(channel);
+        answers = new AnswerQueue(channel, this::onLost);
     }
 
     static void serve(
@@ -82,48 +78,96 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
                 new HttpDecoderConfig()
                         .setMaxHeaderSize(LONGEST_HEAD)
                         .setMaxChunkSize(PayloadLimits.INLINE);
-        if (session.spec().slots() > 1) {
-            channel.pipeline().addLast(new FlushConsolidationHandler(session.spec().slots(), true));
-        }
         channel.pipeline()
-                .addLast(
-                        connection.new HeadMeter(),
-                        new HttpRequestDecoder(limits),
-                        new HttpResponseEncoder(),
-                        connection);
+                .addLast(connection.new HeadMeter(), new RuntimeDecoder(limits), connection);
     }
 
     /** Answers its oldest request to {@code /next}. */
-    ChannelFuture deliver(final ProcessRun run, final ByteBuf payload) {
+    void deliver(final ProcessRun run, final byte[] payload) {
+        answers.fill(run, event(run, payload, payload.length));
+        flushEvents();
+    }
 
-        final ChannelFuture written =
-                answers.fill(lastIfDue(RuntimeAnswers.event(session.spec(), run.run, payload)));
-        written.addListener(
-                sent -> {
-                    if (!sent.isSuccess()) {
-                        session.cut(
-                                run,
-                                "Runtime.Unknown",
-                                "Runtime did not take the event: " + sent.cause());
-                        close();
-                    }
-                });
-        channel.flush();
-        return written;
+    /** Does the same with a large payload, which is given back when it is written. */
+    void deliver(final ProcessRun run, final PayloadLoan loan) {
+        answers.fill(
+                        run,
+                        event(run, new byte[0], loan.length()),
+                        Unpooled.wrappedBuffer(loan.open(), 0, loan.length()))
+                .addListener(sent -> loan.giveBack());
+        flushEvents();
+    }
+
+    private RuntimeAnswer event(final ProcessRun run, final byte[] payload, final int length) {
+        return lastIfDue(RuntimeAnswers.event(session.spec(), run.run, payload, length));
+    }
+
+    /** The events for several slots that come in one turn of the event loop share a write. */
+    private void flushEvents() {
+        if (session.spec().slots() == 1) {
+            answers.flush();
+        } else if (!isFlushScheduled) {
+            isFlushScheduled = true;
+            channel.eventLoop()
+                    .execute(
+                            () -> {
+                                isFlushScheduled = false;
+                                answers.flush();
+                            });
+        }
+    }
+
+    private void onLost(final ProcessRun run, final Throwable cause) {
+        session.cut(run, "Runtime.Unknown", "Runtime did not take the event: " + cause);
+        close();
     }
 
     void close() {
-        channel.flush().close();
+        answers.flush();
+        channel.close();
     }
 
     @Override
-    protected void channelRead0(final ChannelHandlerContext context, final HttpObject part) {
+    public void channelRead(final ChannelHandlerContext context, final Object message) {
         undecodedBytes = 0;
         if (!channel.isActive() || session.isEnding()) {
             // Not closed: with its last breath a runtime would log an error that is none.
             channel.config().setAutoRead(false);
-            return;
+            ReferenceCountUtil.release(message);
+        } else if (message == RuntimeDecoder.NEXT) {
+            if (admitsRequest(true)) {
+                next();
+            }
+        } else if (message instanceof final RuntimeDecoder.Result result) {
+            if (admitsRequest(true)) {
+                take(result);
+            }
+        } else {
+            try {
+                read((HttpObject) message);
+            } finally {
+                ReferenceCountUtil.release(message);
+            }
         }
+    }
+
+    private void take(final RuntimeDecoder.Result result) {
+        final ProcessRun run = session.find(result.requestId());
+        final RuntimeAnswer refusal = answerWithoutReading(run, true);
+        if (refusal == null) {
+            run.contentType = RuntimeDecoder.JSON;
+            run.result = result.body();
+            session.answered(run, null);
+        }
+        answer(refusal == null ? RuntimeAnswers.ACCEPTED : refusal);
+    }
+
+    private void next() {
+        answers.reserve();
+        session.next(this);
+    }
+
+    private void read(final HttpObject part) {
         if (part.decoderResult().isFailure()) {
             answer(
                     RuntimeAnswers.refusal(
@@ -141,15 +185,22 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private void begin(final HttpRequest head) {
+    private boolean admitsRequest(final boolean isKeepAlive) {
         // Answers must not pile up. A slot needs two: to its result, and to its next request.
         if (isExtension || answers.size() >= 2 * session.spec().slots() + SPARE_ANSWERS) {
             close();
-            return;
+            return false;
         }
         session.countRequest();
+        keepsAlive = isKeepAlive;
+        return true;
+    }
+
+    private void begin(final HttpRequest head) {
+        if (!admitsRequest(HttpUtil.isKeepAlive(head))) {
+            return;
+        }
         request = head;
-        keepsAlive = HttpUtil.isKeepAlive(head);
         bodyLength = 0;
         body = new ByteArrayOutputStream(0);
         final String path = head.uri();
@@ -162,28 +213,33 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
             beginPost(session.find(path.substring(INVOCATION.length(), slash)), isResult);
         }
         if (HttpUtil.is100ContinueExpected(head)) {
-            answers.add(
-                    new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+            answers.add(RuntimeAnswers.CONTINUE);
         }
     }
 
     private void beginPost(final ProcessRun run, final boolean isResult) {
-        if (run == null) {
-            decided =
-                    RuntimeAnswers.refusal(
-                            HttpResponseStatus.BAD_REQUEST,
-                            "InvalidRequestID",
-                            "Invalid request ID");
-        } else if (!isResult && run.error != null) {
-            // Java's client reports the 413 of its result, and would end if that were refused too.
-            decided = RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED);
-        } else if (run.state != ProcessRun.State.DELIVERED) {
-            decided = RuntimeAnswers.outOfOrder("a call has one response or one error");
-        } else {
+        decided = answerWithoutReading(run, isResult);
+        if (decided == null) {
             run.state = ProcessRun.State.POSTING;
             posting = run;
             upload = isResult ? new ResultUpload(run, request, session.notices(), channel) : null;
         }
+    }
+
+    /** Returns the answer to a post whose body does not count, or null if the run waits for it. */
+    private static RuntimeAnswer answerWithoutReading(
+            final ProcessRun run, final boolean isResult) {
+        if (run == null) {
+            return RuntimeAnswers.refusal(
+                    HttpResponseStatus.BAD_REQUEST, "InvalidRequestID", "Invalid request ID");
+        }
+        if (!isResult && run.error != null) {
+            // Java's client reports the 413 of its result, and would end if that were refused too.
+            return RuntimeAnswers.ACCEPTED;
+        }
+        return run.state == ProcessRun.State.DELIVERED
+                ? null
+                : RuntimeAnswers.outOfOrder("a call has one response or one error");
     }
 
     private void read(final ByteBuf content) {
@@ -208,10 +264,9 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
                                     HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
                                     "RequestEntityTooLarge",
                                     FunctionError.tooLarge().message())
-                            : RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED));
+                            : RuntimeAnswers.ACCEPTED);
         } else if (request.method().equals(HttpMethod.GET) && request.uri().equals(NEXT)) {
-            answers.reserve();
-            session.next(this);
+            next();
         } else {
             serveRare(request.method() + " " + request.uri());
         }
@@ -228,15 +283,14 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
             case "POST /2018-06-01/runtime/init/error", "POST /2020-01-01/extension/init/error" ->
                     answer(
                             session.initFailed(postedError())
-                                    ? RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED)
+                                    ? RuntimeAnswers.ACCEPTED
                                     : RuntimeAnswers.outOfOrder("the runtime has started already"));
             case "POST /2020-01-01/extension/register" ->
                     answer(RuntimeAnswers.extensionRegistered(session.spec()));
             case "GET /2020-01-01/extension/event/next" -> isExtension = true;
-            case "POST /2020-01-01/extension/exit/error" ->
-                    answer(RuntimeAnswers.ok(HttpResponseStatus.ACCEPTED));
+            case "POST /2020-01-01/extension/exit/error" -> answer(RuntimeAnswers.ACCEPTED);
             case "GET /2018-06-01/ping", "PUT /2022-07-01/telemetry", "PUT /2020-08-15/logs" ->
-                    answer(RuntimeAnswers.ok(HttpResponseStatus.OK));
+                    answer(RuntimeAnswers.OK);
             default ->
                     answer(
                             RuntimeAnswers.refusal(
@@ -248,23 +302,20 @@ final class RuntimeConnection extends SimpleChannelInboundHandler<HttpObject> {
         return FunctionError.posted(request.headers().get(ERROR_TYPE), body.toByteArray());
     }
 
-    private void answer(final FullHttpResponse answer) {
+    private void answer(final RuntimeAnswer answer) {
         answers.add(lastIfDue(answer));
     }
 
     /** The decoder keeps the memory of a long head for as long as its connection lasts. */
-    private FullHttpResponse lastIfDue(final FullHttpResponse answer) {
-        if (!keepsAlive || hasPermit) {
-            HttpUtil.setKeepAlive(answer, false);
-        }
-        return answer;
+    private RuntimeAnswer lastIfDue(final RuntimeAnswer answer) {
+        return keepsAlive && !hasPermit ? answer : answer.asLast();
     }
 
     /** Who has sent result and {@code /next} together is woken once, for both answers. */
     @Override
     public void channelReadComplete(final ChannelHandlerContext context) {
         if (!answers.awaitsEvent()) {
-            channel.flush();
+            answers.flush();
         }
     }
 

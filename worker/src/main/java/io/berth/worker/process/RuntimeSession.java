@@ -9,7 +9,6 @@ import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.RunLog;
 import io.berth.worker.sandbox.SandboxSpec;
 import io.berth.worker.sandbox.StartProblem;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,9 +50,6 @@ final class RuntimeSession {
 
     /** Connections and requests from one call to the next: the event loop is everybody's. */
     private static final int MOST_REQUESTS = 2_000;
-
-    /** Runtimes put it into paths as it is. */
-    private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_-]+");
 
     /** What dash and bash say of a file that is there, but needs one that is not. */
     private static final Pattern NO_INTERPRETER =
@@ -228,7 +224,7 @@ final class RuntimeSession {
             return; // it ends with the word that the sandbox has
         }
         final String given = run.attributes().requestId();
-        if (given.isEmpty() || runs.containsKey(given) || !REQUEST_ID.matcher(given).matches()) {
+        if (!isUsableId(given) || runs.containsKey(given)) {
             final ThreadLocalRandom random = ThreadLocalRandom.current();
             run.requestId(new UUID(random.nextLong(), random.nextLong()).toString());
         }
@@ -238,6 +234,24 @@ final class RuntimeSession {
         thaw();
         log.begin(run);
         deliver();
+    }
+
+    /** Runtimes put a request id into paths as it is. */
+    private static boolean isUsableId(final String id) {
+        for (final char c : id.toCharArray()) {
+            if (!isIdCharacter(c)) {
+                return false;
+            }
+        }
+        return !id.isEmpty();
+    }
+
+    static boolean isIdCharacter(final int c) {
+        return c >= '0' && c <= '9'
+                || c >= 'a' && c <= 'z'
+                || c == '-'
+                || c >= 'A' && c <= 'Z'
+                || c == '_';
     }
 
     /** One run can't be taken out of a process, so that ends when all that it has are to end. */
@@ -362,13 +376,9 @@ final class RuntimeSession {
         final PayloadLoan loan = run.run.takeLoan();
         if (loan == null) {
             final byte[] payload = run.run.takePayload();
-            to.deliver(
-                    run,
-                    Unpooled.wrappedBuffer(
-                            payload.length > 0 || isHandler ? payload : new byte[] {'{', '}'}));
+            to.deliver(run, payload.length > 0 || isHandler ? payload : new byte[] {'{', '}'});
         } else {
-            to.deliver(run, Unpooled.wrappedBuffer(loan.open(), 0, loan.length()))
-                    .addListener(sent -> loan.giveBack());
+            to.deliver(run, loan);
         }
     }
 

@@ -5,6 +5,8 @@ import static io.berth.worker.process.HostDriver.assertHas;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.isolation.CpuTime;
@@ -24,7 +26,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Random;
@@ -39,6 +46,7 @@ import org.junit.jupiter.api.Test;
 class RuntimeApiTest implements Guest, ActiveSandbox {
     private static final String ROUTE = "/2018-06-01/runtime/";
     private static final String NEXT = "GET " + ROUTE + "invocation/next HTTP/1.1\r\n\r\n";
+    private static final String USUAL_NEXT = NEXT.replace("\r\n\r\n", "\r\nHost: berth\r\n\r\n");
     private static final String RESPONSE = "invocation/the-id/response";
     private static final String CHUNKED =
             "POST " + ROUTE + RESPONSE + " HTTP/1.1\r\nTransfer-Encoding: chunked\r\n";
@@ -202,6 +210,77 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
     }
 
     @Test
+    void shouldTreatTheRequestsOfTheBootstrapsAlikeWhereverTheyAreCut() {
+        // The body looks like a request, and so does what follows a cut inside it.
+        final String requests = usualResult("the-id", USUAL_NEXT) + USUAL_NEXT;
+        for (int cut = 0; cut < requests.length(); cut++) {
+            start();
+            final Call call = deliver();
+
+            final String early = ask(runtime, requests.substring(0, cut));
+            final String late = ask(runtime, requests.substring(cut));
+
+            assertEquals(USUAL_NEXT, call.text(), "cut at " + cut);
+            assertEquals("application/json", call.attributes.contentType());
+            box.call("again");
+            final String answers = early + late + read(runtime);
+            assertTrue(
+                    answers.matches("(?s)HTTP/1.1 202 [^/]*/json[^/]*/1.1 200 .*again."), answers);
+        }
+    }
+
+    @Test
+    void shouldRefuseTheRequestsOfTheBootstrapsAsItRefusesOthers() {
+        final Call call = deliver();
+
+        assertHas(ask(runtime, usualResult("other", "1")), "InvalidRequestID");
+        assertHas(ask(runtime, usualResult("the-id", "2")), " 202 ");
+        assertHas(ask(runtime, usualResult("the-id", "3")), "InvalidStateTransition");
+        assertHas(ask(connect(), usualResult("the-id", "").replace(": 0", ": -1")), " 400 ");
+        ask(runtime, USUAL_NEXT.repeat(7));
+
+        assertEquals("2", call.text());
+        assertFalse(runtime.isOpen());
+    }
+
+    @Test
+    void shouldRecogniseTheRequestsOfTheBootstrapsWithoutTheGeneralDecoder() {
+        final EmbeddedChannel decoder =
+                new EmbeddedChannel(new RuntimeDecoder(new HttpDecoderConfig()));
+
+        decoder.writeInbound(
+                Unpooled.copiedBuffer(
+                        NEXT + usualResult("x".repeat(128), "1") + USUAL_NEXT, ISO_8859_1));
+
+        assertInstanceOf(HttpRequest.class, decoder.readInbound());
+        assertInstanceOf(LastHttpContent.class, decoder.readInbound());
+        assertInstanceOf(RuntimeDecoder.Result.class, decoder.readInbound());
+        assertSame(RuntimeDecoder.NEXT, decoder.readInbound());
+    }
+
+    @Test
+    void shouldEndACallWhoseEventCannotBeWritten() {
+        ask(runtime, NEXT);
+        runtime.pipeline()
+                .addFirst(
+                        new ChannelOutboundHandlerAdapter() {
+                            @Override
+                            public void write(
+                                    final ChannelHandlerContext context,
+                                    final Object message,
+                                    final ChannelPromise promise) {
+                                promise.setFailure(new IOException("Broken pipe"));
+                            }
+                        });
+
+        final Call call = box.started().call("event");
+        pass(2_000);
+
+        assertHas(call.reason(), "Runtime did not take the event");
+        assertFalse(runtime.isOpen());
+    }
+
+    @Test
     void shouldHangUpOnARuntimeThatPilesUpRequests() {
         ask(runtime, NEXT.repeat(7));
         assertFalse(runtime.isOpen());
@@ -277,7 +356,9 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
         final List<String> pieces =
                 List.of(
                         NEXT,
+                        USUAL_NEXT,
                         post(RESPONSE, "", "1"),
+                        usualResult("the-id", "1"),
                         post(
                                 "invocation/the-id/error",
                                 "",
@@ -324,6 +405,13 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
                 + body.length()
                 + "\r\n\r\n"
                 + body;
+    }
+
+    private static String usualResult(final String id, final String body) {
+        return post(
+                "invocation/" + id + "/response",
+                "Host: berth\r\nContent-Type: application/json\r\n",
+                body);
     }
 
     private EmbeddedChannel connect() {

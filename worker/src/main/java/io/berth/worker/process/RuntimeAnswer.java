@@ -1,0 +1,25 @@
+package io.berth.worker.process;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+/**
+ * A response of the Runtime API, as its bytes.
+ *
+ * @param head ends with the blank line.
+ * @param isLast whether the connection is closed after it.
+ */
+record RuntimeAnswer(byte[] head, byte[] body, boolean isLast) {
+    /**
+     * @param lines the status line and the headers, each with its line end.
+     */
+    static RuntimeAnswer of(final StringBuilder lines, final byte[] body) {
+        return new RuntimeAnswer(lines.append("\r\n").toString().getBytes(ISO_8859_1), body, false);
+    }
+
+    /** Returns the same response as the last one of its connection. */
+    RuntimeAnswer asLast() {
+        final String lines = new String(head, 0, head.length - 2, ISO_8859_1);
+        return new RuntimeAnswer(
+                (lines + "connection: close\r\n\r\n").getBytes(ISO_8859_1), body, true);
+    }
+}
