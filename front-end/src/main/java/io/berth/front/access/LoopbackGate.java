@@ -4,6 +4,7 @@ import io.berth.front.http.Caller;
 import io.berth.front.http.Gate;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.regex.Pattern;
 
 /**
@@ -22,13 +23,19 @@ public final class LoopbackGate implements Gate {
     private static final Pattern OWN_HOST = Pattern.compile(OWN);
     private static final Pattern LOCAL_ORIGIN = Pattern.compile("https?://" + OWN);
 
+    /** Most requests name the same host, which then need not be matched again. */
+    private volatile String lastOwnHost;
+
     @Override
     public void admit(final Request request) {
-        final String host = request.header("Host");
-        if (host != null && !OWN_HOST.matcher(host).matches()) {
-            throw foreign("Host", host);
+        final String host = request.header(HttpHeaderNames.HOST);
+        if (host != null && !host.equals(lastOwnHost)) {
+            if (!OWN_HOST.matcher(host).matches()) {
+                throw foreign("Host", host);
+            }
+            lastOwnHost = host;
         }
-        final String origin = request.header("Origin");
+        final String origin = request.header(HttpHeaderNames.ORIGIN);
         if (origin != null && !LOCAL_ORIGIN.matcher(origin).matches()) {
             throw foreign("Origin", origin);
         }
@@ -37,11 +44,11 @@ public final class LoopbackGate implements Gate {
     /** Other pages of this host may use what is open, such as a function's URL, and no more. */
     @Override
     public Caller identify(final Request request) {
-        final String origin = request.header("Origin");
+        final String origin = request.header(HttpHeaderNames.ORIGIN);
         if (origin != null && !origin.equalsIgnoreCase(request.baseUrl())) {
             throw foreign("Origin", origin);
         }
-        final Signature signature = Signature.parse(request.header("Authorization"));
+        final Signature signature = Signature.parse(request.header(HttpHeaderNames.AUTHORIZATION));
         return signature == null
                 ? UNSIGNED
                 : new Caller(TENANT, signature.region(), signature.keyId());

@@ -43,6 +43,9 @@ public record FunctionName(String tenant, String region, String name, String qua
      */
     public static FunctionName parse(
             final Caller caller, final String text, final String qualifier) {
+        if (qualifier == null && isBareName(text)) {
+            return new FunctionName(caller.tenant(), caller.region(), text, null);
+        }
         final List<String> violations = new ArrayList<>();
         if (qualifier != null) {
             match(QUALIFIER, MAX_QUALIFIER, "qualifier", qualifier, violations);
@@ -71,6 +74,17 @@ public record FunctionName(String tenant, String region, String name, String qua
                 caller.region(),
                 form.group(NAME_GROUP),
                 derived == null ? qualifier : derived);
+    }
+
+    /** Most calls give only a name, which is checked without the long pattern. */
+    private static boolean isBareName(final String text) {
+        for (final char c : text.toCharArray()) {
+            final boolean isLetter = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z';
+            if (!(isLetter || c >= '0' && c <= '9' || c == '-' || c == '_' || c == '.')) {
+                return false;
+            }
+        }
+        return !text.isEmpty() && text.length() <= MAX_NAME;
     }
 
     private static Matcher match(

@@ -1,7 +1,9 @@
 package io.berth.front.http;
 
+import io.berth.transport.ShortWrites;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -19,11 +21,16 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.AsciiString;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Date;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -39,8 +46,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Connections beyond the limit that are told so; further ones are closed. */
     private static final int MOST_REFUSED = 256;
 
+    private static final int USUAL_HEAD = 256;
     private static final long NOT_WAITING = Long.MIN_VALUE;
-    private static final String REQUEST_ID = "x-amzn-RequestId";
+    private static final AsciiString REQUEST_ID = AsciiString.cached("x-amzn-RequestId");
 
     private enum State {
         IDLE,
@@ -209,6 +217,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
             write(head, this::pull);
         } else if (response.body().length > SLICE) {
             write(head, () -> writeSlices(response.body(), 0, this::endBody));
+        } else if (head.status() == HttpResponseStatus.OK) {
+            // The encoder has special rules only for other statuses.
+            waitForPeer();
+            afterWrite(
+                    ShortWrites.writeAndFlush(
+                            channel,
+                            channel.pipeline().firstContext(),
+                            List.of(bytesOfOk(head.headers()), response.body())),
+                    this::finish);
         } else {
             write(
                     new DefaultFullHttpResponse(
@@ -246,6 +263,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()), headers);
     }
 
+    private static byte[] bytesOfOk(final HttpHeaders headers) {
+        final StringBuilder head = new StringBuilder(USUAL_HEAD).append("HTTP/1.1 200 OK\r\n");
+        final Iterator<Map.Entry<CharSequence, CharSequence>> all = headers.iteratorCharSequence();
+        while (all.hasNext()) {
+            final Map.Entry<CharSequence, CharSequence> header = all.next();
+            head.append(header.getKey().toString())
+                    .append(": ")
+                    .append(header.getValue().toString())
+                    .append("\r\n");
+        }
+        return head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     private void pull() {
         waitsForPeerSinceNs = NOT_WAITING;
         sending.chunks()
@@ -278,15 +308,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void write(final HttpObject part, final Runnable then) {
         waitForPeer();
-        channel.writeAndFlush(part)
-                .addListener(
-                        written -> {
-                            if (written.isSuccess() && sending != null) {
-                                then.run();
-                            } else {
-                                channel.close();
-                            }
-                        });
+        afterWrite(channel.writeAndFlush(part), then);
+    }
+
+    private void afterWrite(final ChannelFuture written, final Runnable then) {
+        if (!written.isDone()) {
+            written.addListener(done -> afterWrite(written, then));
+        } else if (written.isSuccess() && sending != null) {
+            then.run();
+        } else {
+            channel.close();
+        }
     }
 
     private void finish() {

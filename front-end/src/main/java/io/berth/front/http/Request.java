@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 
 /** A request with its whole body. For one thread at a time. */
 public final class Request {
-    public static final String SDK_INVOCATION_ID = "amz-sdk-invocation-id";
+    public static final AsciiString SDK_INVOCATION_ID = AsciiString.cached("amz-sdk-invocation-id");
 
     private static final Pattern ID = Pattern.compile("[0-9a-f-]{36}");
     private static final byte[] NOTHING = {};
@@ -25,6 +26,9 @@ public final class Request {
     /** A tree takes many times the bytes of its text. */
     private static final StreamReadConstraints LIMITS =
             StreamReadConstraints.builder().maxTokenCount(32_768).build();
+
+    private static final QueryStringDecoder.Builder URIS =
+            QueryStringDecoder.builder().semicolonIsNormalChar(true).maxParams(Integer.MAX_VALUE);
 
     private final HttpRequest head;
     private final QueryStringDecoder uri;
@@ -43,11 +47,7 @@ public final class Request {
         this.gate = gate;
         final String ofSdk = header(SDK_INVOCATION_ID);
         id = ofSdk != null && ID.matcher(ofSdk).matches() ? ofSdk : newId();
-        uri =
-                QueryStringDecoder.builder()
-                        .semicolonIsNormalChar(true)
-                        .maxParams(Integer.MAX_VALUE)
-                        .build(head.uri());
+        uri = URIS.build(head.uri());
     }
 
     /** A random UUID. It is no secret, and a secure source would cost every call a lock. */
@@ -89,9 +89,11 @@ public final class Request {
 
     /** What stands for {@code {name}} in the route's pattern, decoded. */
     public String parameter(final String name) {
+        final String segment = segments[route.indexOf(name)];
         try {
-            return QueryStringDecoder.decodeComponent(
-                    segments[route.indexOf(name)].replace("+", "%2B"));
+            return segment.indexOf('%') < 0
+                    ? segment
+                    : QueryStringDecoder.decodeComponent(segment.replace("+", "%2B"));
         } catch (final IllegalArgumentException ex) {
             throw LambdaError.invalidParameter("The path is not percent-encoded: " + rawPath());
         }
@@ -124,7 +126,7 @@ public final class Request {
     }
 
     /** The first value of that name; null: there is none. */
-    public String header(final String name) {
+    public String header(final CharSequence name) {
         return head.headers().get(name);
     }
 

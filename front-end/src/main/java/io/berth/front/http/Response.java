@@ -52,7 +52,7 @@ public final class Response {
      *
      * @throws IllegalArgumentException where HTTP does not allow the name or the value.
      */
-    public Response header(final String name, final String value) {
+    public Response header(final CharSequence name, final String value) {
         headers.add(name, value);
         return this;
     }

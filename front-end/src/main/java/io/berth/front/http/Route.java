@@ -1,13 +1,17 @@
 package io.berth.front.http;
 
-import java.util.List;
+import java.util.Arrays;
 
 /** One method and path, what answers there, and who may ask. */
 public final class Route {
     private static final String ANY = "*";
 
     private final String method;
-    private final List<String> pattern;
+    private final String[] pattern;
+
+    /** The name of each segment of the pattern that is a parameter, and null for the others. */
+    private final String[] parameters;
+
     private final boolean hasRest;
     private final Routes.Handler handler;
     private int maxBody = 1 << 20;
@@ -19,7 +23,15 @@ public final class Route {
         this.method = method;
         this.handler = handler;
         hasRest = path.endsWith("/" + ANY);
-        pattern = List.of(path.replaceFirst("/\\*?$", "").split("/"));
+        pattern = path.replaceFirst("/\\*?$", "").split("/");
+        parameters =
+                Arrays.stream(pattern)
+                        .map(
+                                part ->
+                                        part.startsWith("{")
+                                                ? part.substring(1, part.length() - 1)
+                                                : null)
+                        .toArray(String[]::new);
     }
 
     /** Takes bodies up to so many bytes in place of 1 MiB. */
@@ -67,23 +79,27 @@ public final class Route {
     }
 
     int indexOf(final String parameter) {
-        return pattern.indexOf('{' + parameter + '}');
+        for (int i = 0; i < parameters.length; i++) {
+            if (parameter.equals(parameters[i])) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     int fixedLength() {
-        return pattern.size();
+        return pattern.length;
     }
 
     boolean matches(final String asked, final String[] segments) {
-        final int more = segments.length - pattern.size();
+        final int more = segments.length - pattern.length;
         // Older SDKs end some paths with a slash.
         if (more < 0
-                || !hasRest && (more > 1 || more == 1 && !segments[pattern.size()].isEmpty())) {
+                || !hasRest && (more > 1 || more == 1 && !segments[pattern.length].isEmpty())) {
             return false;
         }
-        for (int i = 0; i < pattern.size(); i++) {
-            final String part = pattern.get(i);
-            if (part.startsWith("{") ? segments[i].isEmpty() : !part.equals(segments[i])) {
+        for (int i = 0; i < pattern.length; i++) {
+            if (parameters[i] != null ? segments[i].isEmpty() : !pattern[i].equals(segments[i])) {
                 return false;
             }
         }

@@ -4,6 +4,7 @@ import io.berth.client.InvokeOptions;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Request;
 import io.berth.wire.CallAttributes;
+import io.netty.util.AsciiString;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,6 +23,8 @@ public record Invocation(
         int attempt) {
     private static final Pattern ATTEMPT = Pattern.compile("\\battempt *= *(\\d{1,9})");
 
+    private static final AsciiString SDK_REQUEST = AsciiString.cached("amz-sdk-request");
+    private static final AsciiString TRACE_ID = AsciiString.cached("X-Amzn-Trace-Id");
     private static final int MAX_TRACE_ID = 512;
 
     /** With the request's id, its trace id, and the identity that its SDK has given it. */
@@ -30,19 +33,27 @@ public record Invocation(
             final FunctionName function,
             final byte[] payload,
             final InvokeOptions options) {
-        final Matcher attempt = ATTEMPT.matcher(request.headers().get("amz-sdk-request", ""));
-        final String traceId = request.headers().get("X-Amzn-Trace-Id", "");
+        final String traceId = request.headers().get(TRACE_ID, "");
+        final CallAttributes asked = options.attributes();
         final CallAttributes attributes =
-                options.attributes()
-                        .withRequestId(request.id())
-                        .withInvokedArn(function.arn())
-                        .withTraceId(traceId.length() > MAX_TRACE_ID ? "" : traceId);
+                new CallAttributes(
+                        request.id(),
+                        function.arn(),
+                        traceId.length() > MAX_TRACE_ID ? "" : traceId,
+                        asked.clientContext(),
+                        asked.wantsLogTail(),
+                        asked.identity());
         return new Invocation(
                 function,
                 payload,
                 options.withAttributes(attributes),
                 request.header(Request.SDK_INVOCATION_ID),
-                attempt.find() ? Integer.parseInt(attempt.group(1)) : 0);
+                attemptIn(request.header(SDK_REQUEST)));
+    }
+
+    private static int attemptIn(final String header) {
+        final Matcher attempt = header == null ? null : ATTEMPT.matcher(header);
+        return attempt != null && attempt.find() ? Integer.parseInt(attempt.group(1)) : 0;
     }
 
     public Invocation withOptions(final InvokeOptions other) {

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
+import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,26 +24,34 @@ final class InvokeInput {
     private static final String NOT_JSON =
             "Could not parse request body into json: Could not parse payload into json: ";
 
+    // These keep their hash codes, which a string computes for each look-up.
+    private static final AsciiString TYPE = AsciiString.cached("X-Amz-Invocation-Type");
+    private static final AsciiString TENANT_ID = AsciiString.cached("X-Amz-Tenant-Id");
+    private static final AsciiString DURABLE_NAME =
+            AsciiString.cached("X-Amz-Durable-Execution-Name");
+    private static final AsciiString LOG_TYPE = AsciiString.cached("X-Amz-Log-Type");
+    private static final AsciiString CLIENT_CONTEXT = AsciiString.cached("X-Amz-Client-Context");
+
     private InvokeInput() {}
 
     /** Refuses the kinds of call that Berth does not have. */
     static boolean isDryRun(final Request request) {
-        final String type = choice(request, "X-Amz-Invocation-Type", "invocationType", TYPES);
+        final String type = choice(request, TYPE, "invocationType", TYPES);
         if (type.equals("Event")) {
             throw LambdaError.unsupported("The invocation type Event");
         }
         // To ignore these would break what their sender relies on.
-        if (request.header("X-Amz-Tenant-Id") != null) {
+        if (request.header(TENANT_ID) != null) {
             throw LambdaError.unsupported("TenantId");
         }
-        if (request.header("X-Amz-Durable-Execution-Name") != null) {
+        if (request.header(DURABLE_NAME) != null) {
             throw LambdaError.unsupported("DurableExecutionName");
         }
         return type.equals("DryRun");
     }
 
     static boolean wantsLogTail(final Request request) {
-        return choice(request, "X-Amz-Log-Type", "logType", LOG_TYPES).equals("Tail");
+        return choice(request, LOG_TYPE, "logType", LOG_TYPES).equals("Tail");
     }
 
     /**
@@ -51,7 +59,7 @@ final class InvokeInput {
      */
     private static String choice(
             final Request request,
-            final String header,
+            final AsciiString header,
             final String field,
             final List<String> allowed) {
         final String value = request.headers().get(header, allowed.get(0));
@@ -66,7 +74,7 @@ final class InvokeInput {
 
     /** Its JSON; empty: there is none. */
     static String clientContext(final Request request) {
-        final String encoded = request.headers().get("X-Amz-Client-Context", "");
+        final String encoded = request.headers().get(CLIENT_CONTEXT, "");
         if (encoded.isEmpty()) {
             return "";
         }
@@ -107,8 +115,7 @@ final class InvokeInput {
 
     /** Reads over one value, keeping nothing. @return its first token; null: there is none. */
     static JsonToken skim(final byte[] json) throws IOException {
-        try (JsonParser parser =
-                Json.factory(StreamReadConstraints.defaults()).createParser(json)) {
+        try (JsonParser parser = Json.parser(json)) {
             final JsonToken first = parser.nextToken();
             if (parser.skipChildren().nextToken() != null) {
                 throw new JsonParseException(parser, "More than one value");

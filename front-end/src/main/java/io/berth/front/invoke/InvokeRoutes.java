@@ -16,6 +16,7 @@ import io.berth.front.http.Routes;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.Qualifier;
+import io.netty.util.AsciiString;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -23,7 +24,9 @@ import java.util.function.Predicate;
 
 /** Invoke and InvokeWithResponseStream. */
 public final class InvokeRoutes {
-    private static final String EXECUTED_VERSION = "X-Amz-Executed-Version";
+    private static final AsciiString EXECUTED_VERSION =
+            AsciiString.cached("X-Amz-Executed-Version");
+    private static final AsciiString CALL_ID = AsciiString.cached("X-Berth-Call-Id");
 
     private final Invoker invoker;
     private final Streams streams;
@@ -92,8 +95,7 @@ public final class InvokeRoutes {
                             return result.invocationId() == 0
                                     ? response
                                     : response.header(
-                                            "X-Berth-Call-Id",
-                                            CallId.of(result.invocationId()).toString());
+                                            CALL_ID, CallId.of(result.invocationId()).toString());
                         });
     }
 

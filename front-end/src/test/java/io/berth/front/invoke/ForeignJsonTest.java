@@ -42,6 +42,18 @@ class ForeignJsonTest {
     }
 
     @Test
+    void shouldKeepNoNamesOfShortPayloadsThatShareAFactory() throws IOException {
+        final long before = liveHeap();
+
+        for (int i = 0; i < 2_000; i++) {
+            final byte[] json = Json.bytes(Json.object().put(i + "n".repeat(10_000), 1));
+            assertEquals(JsonToken.START_OBJECT, InvokeInput.skim(json));
+        }
+
+        assertTrue(liveHeap() - before < 10 << 20);
+    }
+
+    @Test
     void shouldMakeNoTreeOfCountlessParts() throws IOException {
         try (Served served = counting()) {
             assertEquals(
