@@ -13,6 +13,8 @@ exports.handler = async (event, context) => {
   if (event === "exit") process.exit(3);
   if (event === "hang") await new Promise(() => setInterval(() => {}, 1000));
   if (event === "meet") await (meeting ? meeting(0) : new Promise((met) => (meeting = met)));
+  if (event === "trace") return process.env._X_AMZN_TRACE_ID;
+  if (event === "retrace") process.env._X_AMZN_TRACE_ID = "own";
   if (event === "large") return "x".repeat(7_000_000);
   if (event === "unsettled") await new Promise(() => {});
   if (event === "reject") await new Promise(() => Promise.reject(new Error("unheard")));

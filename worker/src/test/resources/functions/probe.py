@@ -32,6 +32,10 @@ def handler(event: Any, context: Any) -> Any:
         meeting.wait()
     if event in ("stream", "break"):
         return parts(320 if event == "stream" else 1, event == "break")
+    if event == "trace":
+        return os.environ["_X_AMZN_TRACE_ID"]
+    if event == "retrace":
+        os.environ["_X_AMZN_TRACE_ID"] = "own"
     if event == "large":
         return "x" * 7_000_000
     if event == "decimal":

@@ -29,6 +29,12 @@ TRAILERS = (
     b"0\r\nLambda-Runtime-Function-Error-Type: Unhandled\r\n"
     b"Lambda-Runtime-Function-Error-Body: %s\r\n\r\n"
 )
+ACCEPTED = (
+    b"HTTP/1.1 202 Accepted\r\nContent-Type: application/json\r\n"
+    b'Content-Length: 15\r\n\r\n{"status":"OK"}'
+)
+# What os.environ holds. To read or set a variable through that takes several calls.
+ENVIRONMENT: "dict[bytes, bytes]" = getattr(os.environ, "_data", {})
 CALLS_AT_ONCE = int(os.environ.get("AWS_LAMBDA_MAX_CONCURRENCY", "1"))
 SHORT = 60_000  # bytes of a result that the worker takes whole, however slow its caller is
 GENERATOR = type(each for each in "")
@@ -124,11 +130,11 @@ class Context:
 
     @property
     def invoked_function_arn(self) -> str:
-        return header(self._head, b"Lambda-Runtime-Invoked-Function-Arn").decode()
+        return header(self._head, b"\nLambda-Runtime-Invoked-Function-Arn: ").decode()
 
     @property
     def client_context(self) -> "Any":
-        given = header(self._head, b"Lambda-Runtime-Client-Context")
+        given = header(self._head, b"\nLambda-Runtime-Client-Context: ")
         if not given:
             return None
         parts = decode(given)
@@ -136,7 +142,7 @@ class Context:
         return NAMESPACE(custom=parts.get("custom"), env=parts.get("env"), client=client)
 
     def get_remaining_time_in_millis(self) -> int:
-        deadline = int(header(self._head, b"Lambda-Runtime-Deadline-Ms"))
+        deadline = int(header(self._head, b"\nLambda-Runtime-Deadline-Ms: "))
         return max(0, deadline - int(time.time() * 1000))
 
     def log(self, message: object) -> None:
@@ -206,8 +212,9 @@ class NamedLines:
 # ---- the worker
 
 
-def header(head: bytes, name: bytes) -> bytes:
-    return head.partition(b"\n%s: " % name)[2].partition(b"\r")[0]
+def header(head: bytes, start: bytes) -> bytes:
+    """The start is a line feed, a name and ": "."""
+    return head.partition(start)[2].partition(b"\r")[0]
 
 
 class Connection:
@@ -226,14 +233,25 @@ class Connection:
         while (blank := self._read.find(b"\r\n\r\n", self._at)) < 0:
             self._read, self._at = self._read[self._at :] + self._receive(), 0
         head, start = self._read[self._at : blank], blank + 4
-        length = int(header(head, b"Content-Length"))
+        length = int(header(head, b"\nContent-Length: "))
         self._at = start + length
-        parts = [self._read[start : self._at]]
+        if self._at <= len(self._read):
+            return head, self._read[start : self._at]
+        parts = [self._read[start:]]
         while self._at > len(self._read):
             self._at -= len(self._read)
             self._read = self._receive()
             parts.append(self._read[: self._at])
         return head, b"".join(parts)
+
+    def skip_answer(self) -> None:
+        """Waits for the next answer and drops it. The usual one need not be parsed."""
+        if self._at == len(self._read):
+            self._read, self._at = self._receive(), 0
+        if self._read.startswith(ACCEPTED, self._at):
+            self._at += len(ACCEPTED)
+        else:
+            self.answer()
 
     def _receive(self) -> bytes:
         return self._socket.recv(65536) or leave(0)
@@ -309,11 +327,13 @@ def stream(send: "Send", path: bytes, parts: "Generator[Any, Any, Any]", request
 
 def call(handler: "Handler", send: "Send", head: bytes, event: bytes) -> bytes:
     """Handles one call, and returns what is left to send of its result."""
-    name = header(head, b"Lambda-Runtime-Aws-Request-Id")
+    name = header(head, b"\nLambda-Runtime-Aws-Request-Id: ")
     request_id = calls[_thread.get_ident()] = name.decode()
     path = b"invocation/%s/response" % name
     if CALLS_AT_ONCE == 1:
-        os.environb[b"_X_AMZN_TRACE_ID"] = header(head, b"Lambda-Runtime-Trace-Id")
+        trace_id = header(head, b"\nLambda-Runtime-Trace-Id: ")
+        if ENVIRONMENT.get(b"_X_AMZN_TRACE_ID") != trace_id:
+            os.environb[b"_X_AMZN_TRACE_ID"] = trace_id
     try:
         result = handler(decode(event), Context(request_id, head))
         if isinstance(result, GENERATOR):
@@ -330,7 +350,7 @@ def serve_one(handler: "Handler") -> None:
         rest = call(handler, worker.send, *worker.answer())
         flush()
         worker.send(rest + NEXT)  # together, which saves a round trip
-        worker.answer()
+        worker.skip_answer()
 
 
 class OwnConnection:

@@ -14,7 +14,11 @@ const util = require("node:util");
 /** @typedef {(error?: Error | null) => void} Done */
 
 const env = process.env;
+const { writeSync } = fs; // before the function can replace it
 const NEXT = "GET /2018-06-01/runtime/invocation/next HTTP/1.1\r\nHost: berth\r\n\r\n";
+/** The usual answer to a result, which need not be parsed. */
+const ACCEPTED =
+  'HTTP/1.1 202 Accepted\r\nContent-Type: application/json\r\nContent-Length: 15\r\n\r\n{"status":"OK"}';
 const CALLS_AT_ONCE = Number(env.AWS_LAMBDA_MAX_CONCURRENCY ?? 1);
 /** Characters of a result that the worker takes whole, however slow its caller is. */
 const SHORT = 20_000;
@@ -39,12 +43,14 @@ class Connection {
     const [host, port] = String(env.AWS_LAMBDA_RUNTIME_API).split(":");
     const onread = {
       buffer: INPUT,
-      callback: (/** @type {number} */ length) => (this.receive(INPUT.subarray(0, length)), true),
+      callback: (/** @type {number} */ length) => (this.onRead(length), true),
     };
     this.socket = net.connect({ host, port: Number(port), noDelay: true, onread });
     /** @type {Buffer[]} */
     this.unread = [];
     this.missing = 0;
+    this.descriptor = -1;
+    this.socket.on("connect", () => (this.descriptor = Object(this.socket)._handle?.fd ?? -1));
     this.socket.on("error", () => process.exit(1));
     this.socket.on("end", () => process.exit(0));
   }
@@ -63,35 +69,72 @@ class Connection {
   }
 
   flush() {
-    if (this.batch) this.socket.write(this.batch);
+    if (this.batch) this.send(this.batch);
     this.batch = "";
   }
 
-  /** @param {Buffer} data valid until this returns. */
-  receive(data) {
-    this.missing -= data.length;
-    if (this.missing > 0) return void this.unread.push(Buffer.from(data));
-    let rest = this.unread.length === 0 ? data : Buffer.concat([...this.unread, data]);
-    for (let at; (at = rest.indexOf("\r\n\r\n")) >= 0;) {
-      const head = rest.toString("utf8", 0, at + 2);
-      const end = at + 4 + Number(header(head, "Content-Length"));
-      this.missing = end - rest.length;
+  /**
+   * Writes past the socket's stream where it can, as the stream costs more than the rest of a call.
+   * @param {string} requests
+   */
+  send(requests) {
+    const { socket } = this;
+    if (this.descriptor < 0 || requests.length > SHORT || socket.writableLength > 0) {
+      return void socket.write(requests);
+    }
+    let written = 0;
+    try {
+      written = writeSync(this.descriptor, requests);
+    } catch {
+      // The stream waits until the socket has room, or reports the error.
+    }
+    if (written < Buffer.byteLength(requests))
+      socket.write(Buffer.from(requests).subarray(written));
+  }
+
+  /** @param {number} length of what has been read into INPUT. */
+  onRead(length) {
+    if (this.unread.length === 0) return this.receive(INPUT, length);
+    this.unread.push(Buffer.from(INPUT.subarray(0, length)));
+    this.missing -= length;
+    if (this.missing > 0) return;
+    const data = Buffer.concat(this.unread.splice(0));
+    this.receive(data, data.length);
+  }
+
+  /**
+   * @param {Buffer} data begins with an answer, and is valid until this returns.
+   * @param {number} length
+   * @returns {void}
+   */
+  receive(data, length) {
+    // One character for each byte. Strings are searched without a call into Node's native code.
+    const text = data.toString("latin1", 0, Math.min(length, INPUT.length));
+    let start = text.startsWith(ACCEPTED) ? ACCEPTED.length : 0;
+    if (start > 0) this.onAccepted();
+    for (let blank; start < text.length && (blank = text.indexOf("\r\n\r\n", start)) >= 0;) {
+      const head = text.slice(start, blank + 2);
+      const end = blank + 4 + Number(header(head, "\nContent-Length: "));
+      this.missing = end - length;
       if (this.missing > 0) break;
       if (!head.startsWith("HTTP/1.1 200")) this.onAccepted();
-      else this.onEvent?.({ head, body: rest.toString("utf8", at + 4, end) });
-      rest = rest.subarray(end);
+      else this.onEvent?.({ head, body: data.toString("utf8", blank + 4, end) });
+      start = end;
     }
-    this.unread = rest.length > 0 ? [Buffer.from(rest)] : [];
+    if (start === length) return;
+    const rest = data.subarray(start, length);
+    if (start > 0 && text.length < length) this.receive(rest, rest.length);
+    else this.unread.push(Buffer.from(rest));
   }
 }
 
 /** @type {Connection[]} For streams and long results, which must not hold up other calls. */
 const spare = [];
 
-/** @type {(head: string, name: string) => string} */
-const header = (head, name) => {
-  const at = head.indexOf(`\n${name}: `);
-  return at < 0 ? "" : head.slice(at + name.length + 3, head.indexOf("\r", at));
+/** @type {(head: string, start: string) => string} The start is a line feed, a name and ": ". */
+const header = (head, start) => {
+  const at = head.indexOf(start);
+  return at < 0 ? "" : head.slice(at + start.length, head.indexOf("\r", at));
 };
 
 /** @type {(route: string, type: string) => string} */
@@ -172,7 +215,7 @@ class Call {
   constructor(next, own) {
     this.own = own;
     this.next = next;
-    this.id = header(next.head, "Lambda-Runtime-Aws-Request-Id");
+    this.id = header(next.head, "\nLambda-Runtime-Aws-Request-Id: ");
     this.isStreaming = false;
     this.isOver = false;
     /** Called when Node has nothing left to do. */
@@ -181,18 +224,26 @@ class Call {
 
   /**
    * @param {Function} handler
-   * @returns {Promise<string>} what is left to send of the result.
+   * @param {(rest: string) => void} onEnd gets what is left to send of the result.
    */
-  async run(handler) {
+  run(handler, onEnd) {
+    /** @param {string} rest */
+    const end = (rest) => {
+      this.isOver = true;
+      onEnd(rest);
+    };
+    /** @param {unknown} problem */
+    const onFailure = (problem) => end(this.failure(problem));
+    if (STREAMS in handler) this.stream(handler).then(end, onFailure);
+    else this.result(handler).then((result) => end(this.response(result)), onFailure);
+  }
+
+  /** @param {unknown} result */
+  response(result) {
     try {
-      const event = this.event();
-      if (STREAMS in handler) return await this.stream(handler, event);
-      const result = await this.result(handler, event);
       return whole(`invocation/${this.id}/response`, JSON.stringify(result) ?? "null");
     } catch (problem) {
       return this.failure(problem);
-    } finally {
-      this.isOver = true;
     }
   }
 
@@ -208,30 +259,36 @@ class Call {
     }
   }
 
+  /** @returns {Record<string, unknown>} */
   context() {
     const { head } = this.next;
-    const clientContext = header(head, "Lambda-Runtime-Client-Context");
+    const clientContext = header(head, "\nLambda-Runtime-Client-Context: ");
     return {
       callbackWaitsForEmptyEventLoop: true,
       awsRequestId: this.id,
-      ...FUNCTION,
-      invokedFunctionArn: header(head, "Lambda-Runtime-Invoked-Function-Arn"),
+      functionName: FUNCTION.functionName,
+      functionVersion: FUNCTION.functionVersion,
+      memoryLimitInMB: FUNCTION.memoryLimitInMB,
+      logGroupName: FUNCTION.logGroupName,
+      logStreamName: FUNCTION.logStreamName,
+      invokedFunctionArn: header(head, "\nLambda-Runtime-Invoked-Function-Arn: "),
       clientContext: clientContext ? JSON.parse(clientContext) : undefined,
       getRemainingTimeInMillis: () =>
-        Math.max(0, Number(header(head, "Lambda-Runtime-Deadline-Ms")) - Date.now()),
+        Math.max(0, Number(header(head, "\nLambda-Runtime-Deadline-Ms: ")) - Date.now()),
     };
   }
 
-  /**
-   * @param {Function} handler
-   * @param {unknown} event
-   */
-  result(handler, event) {
+  /** @param {Function} handler */
+  result(handler) {
     return new Promise((succeed, fail) => {
+      const event = this.event();
       /** @type {(error?: unknown, result?: unknown) => void} */
       const done = (error, result) =>
         error === undefined || error === null ? succeed(result) : fail(error);
-      const context = Object.assign(this.context(), { succeed, fail, done });
+      const context = this.context();
+      context.succeed = succeed;
+      context.fail = fail;
+      context.done = done;
       /** @type {typeof done} */
       const callback = (error, result) => {
         if (onlyCall && !error && context.callbackWaitsForEmptyEventLoop) {
@@ -252,11 +309,9 @@ class Call {
     });
   }
 
-  /**
-   * @param {Function} handler
-   * @param {unknown} event
-   */
-  async stream(handler, event) {
+  /** @param {Function} handler */
+  async stream(handler) {
+    const event = this.event();
     const stream = new ResponseStream(this);
     await new Promise((succeed, fail) => {
       const finished = new Promise((resolve) => stream.on("finish", resolve));
@@ -289,12 +344,18 @@ const FUNCTION = {
 
 /** @param {Function} handler */
 function serveOne(handler) {
-  const worker = new Connection(async (next) => {
+  /** @param {string} rest */
+  const onEnd = (rest) => {
+    if (isCrashing) return;
+    worker.send(rest + NEXT);
+    worker.socket.ref();
+  };
+  const worker = new Connection((next) => {
     onlyCall = new Call(next, worker);
-    env._X_AMZN_TRACE_ID = header(next.head, "Lambda-Runtime-Trace-Id");
+    const traceId = header(next.head, "\nLambda-Runtime-Trace-Id: ");
+    if (env._X_AMZN_TRACE_ID !== traceId) env._X_AMZN_TRACE_ID = traceId;
     worker.socket.unref(); // so that Node says when the handler has left nothing to do
-    const rest = await onlyCall.run(handler);
-    if (!isCrashing) worker.socket.ref().write(rest + NEXT);
+    onlyCall.run(handler, onEnd);
   });
   worker.socket.write(NEXT);
 }
@@ -304,7 +365,8 @@ function serveSeveral(handler) {
   /** @param {Answer} next */
   const handle = async (next) => {
     const call = new Call(next);
-    const rest = await requestIds.run(call.id, () => call.run(handler));
+    /** @type {string} */
+    const rest = await new Promise((end) => requestIds.run(call.id, () => call.run(handler, end)));
     if (!call.own && rest.length <= SHORT) return worker.sendSoon(rest + NEXT);
     const own = call.ownConnection();
     own.onAccepted = () => {

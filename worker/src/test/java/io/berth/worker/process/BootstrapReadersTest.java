@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +31,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The bootstraps read HTTP by themselves. Here it is random, and cut at random places. */
 @Tag("long")
 class BootstrapReadersTest {
-    private static final String ACCEPTED = "HTTP/1.1 202 Accepted\r\nContent-Length: 2\r\n\r\n{}";
+    /** The bootstraps know the worker's own form by its bytes, and parse any other. */
+    private static final List<String> ACCEPTED =
+            List.of(
+                    new String(RuntimeAnswers.ACCEPTED.head(), UTF_8)
+                            + new String(RuntimeAnswers.ACCEPTED.body(), UTF_8),
+                    "HTTP/1.1 202 Accepted\r\nContent-Length: 2\r\n\r\n{}");
+
     private static final List<String> LOOKALIKES =
             List.of("x", "7", "HTTP/1.1 200 OK", "Content-Length: 1");
     private static final int PATIENCE_MS = 60_000;
@@ -65,6 +73,45 @@ class BootstrapReadersTest {
         }
     }
 
+    @Test
+    void shouldSendWholeResultsInOrderWhenNodeFindsItsSocketFull() throws IOException {
+        final int calls = 600; // Their results are more than the buffers of a socket hold.
+        final IntFunction<String> body = i -> '"' + Integer.toString(i) + "€".repeat(6_000) + '"';
+        try (ServerSocket api = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            api.setSoTimeout(PATIENCE_MS);
+            final Process process = start("node", 1, api.getLocalPort());
+            try (Socket runtime = api.accept()) {
+                runtime.setSoTimeout(PATIENCE_MS);
+                for (int i = 0; i < calls; i++) {
+                    runtime.getOutputStream().write(event(i, body.apply(i)).getBytes(UTF_8));
+                }
+
+                final BufferedReader in =
+                        new BufferedReader(new InputStreamReader(runtime.getInputStream(), UTF_8));
+                for (int i = 0; i < calls; ) {
+                    final String line = in.readLine();
+                    if (line.startsWith("\"")) {
+                        assertTrue(line.startsWith(body.apply(i++) + "GET "), "result " + i);
+                    }
+                }
+            } finally {
+                process.destroyForcibly().onExit().join();
+            }
+        }
+    }
+
+    private static String event(final int id, final String body) {
+        return String.join(
+                "\r\n",
+                "HTTP/1.1 200 OK",
+                "Content-Length: " + body.getBytes(UTF_8).length,
+                "Lambda-Runtime-Aws-Request-Id: " + id,
+                "Lambda-Runtime-Deadline-Ms: 0",
+                "Berth-Invocation-Id: 1",
+                "",
+                body);
+    }
+
     /** Each event is a JSON string between blank lines. Returns those strings. */
     private Set<String> sendEvents(final OutputStream out, final int count) throws IOException {
         final Set<String> words = new HashSet<>();
@@ -74,16 +121,7 @@ class BootstrapReadersTest {
                     i + LOOKALIKES.get(random.nextInt(LOOKALIKES.size())).repeat(upToBits(8));
             final String body = "\r\n".repeat(upToBits(16)) + '"' + word + "\"\r\n\r\n";
             words.add(word);
-            answers.append(
-                    String.join(
-                            "\r\n",
-                            "HTTP/1.1 200 OK",
-                            "Content-Length: " + body.length(),
-                            "Lambda-Runtime-Aws-Request-Id: " + i,
-                            "Lambda-Runtime-Deadline-Ms: 0",
-                            "Berth-Invocation-Id: 1",
-                            "",
-                            body + ACCEPTED));
+            answers.append(event(i, body)).append(ACCEPTED.get(random.nextInt(2)));
         }
         final InputStream bytes = new ByteArrayInputStream(answers.toString().getBytes(UTF_8));
         final int bits = random.nextInt(6, 18);

@@ -77,6 +77,18 @@ class RuntimesTest extends RealProcesses {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"PYTHON", "NODE"})
+    void shouldShowEachCallItsOwnTraceId(final Probe probe) throws IOException {
+        try (Box box = start(probe, 1)) {
+            assertEquals("", box.call("trace").word());
+            assertEquals("Root=1", box.call(0, "trace", TAIL.withTraceId("Root=1")).word());
+            assertEquals("", box.call("trace").word());
+            assertEquals("retrace", box.call("retrace").word());
+            assertEquals("", box.call("trace").word());
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"PYTHON", "NODE", "JAVA", "ISOLATED", "IN_WORKER"})
     void shouldLetCallsFinishBesideOneThatIsToEnd(final Probe probe) throws IOException {
         try (Box box = start(probe, 3)) {
