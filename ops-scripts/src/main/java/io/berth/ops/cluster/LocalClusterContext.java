@@ -27,7 +27,21 @@ public final class LocalClusterContext {
 
     private static final String NODES = "nodes";
     private static final String WORKERS = "workers";
-    private static final String FIRST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
+    private static final String COMPILERS = "-XX:TieredStopAtLevel=";
+
+    /**
+     * The optimising compiler at a fraction of its usual CPU time: it inlines less, hardly
+     * optimises loops, and waits three times as long for a method to become hot.
+     */
+    private static final List<String> THRIFTY_COMPILER =
+            List.of(
+                    "-XX:MaxInlineLevel=9",
+                    "-XX:FreqInlineSize=150",
+                    "-XX:InlineSmallCode=1000",
+                    "-XX:LoopOptsCount=5",
+                    "-XX:LoopUnrollLimit=0",
+                    "-XX:Tier4InvocationThreshold=15000",
+                    "-XX:Tier4CompileThreshold=45000");
 
     /** A function that runs out of memory fails its call, not its worker. */
     private static final String GO_ON_WITHOUT_MEMORY = "-XX:-ExitOnOutOfMemoryError";
@@ -376,13 +390,24 @@ public final class LocalClusterContext {
 
     /** Also for a cluster that is opened: its processes must restart as they were started. */
     LocalClusterContext fitJvmsToMachine() {
-        if (Runtime.getRuntime().availableProcessors() < nodes + workers) {
+        return fitJvmsTo(Runtime.getRuntime().availableProcessors());
+    }
+
+    LocalClusterContext fitJvmsTo(final int cpus) {
+        if (cpus < nodes + workers) {
             // Seven optimising compilers take a small machine's processors from what they compile.
-            nodeJvmOptions.add(0, FIRST_COMPILER_ONLY);
-            workerJvmOptions.add(0, FIRST_COMPILER_ONLY);
-            frontEndJvmOptions.add(0, FIRST_COMPILER_ONLY);
+            addUnlessChosen(nodeJvmOptions, List.of(COMPILERS + 1));
+            addUnlessChosen(workerJvmOptions, THRIFTY_COMPILER);
+            addUnlessChosen(frontEndJvmOptions, THRIFTY_COMPILER);
         }
         return this;
+    }
+
+    /** A caller that has chosen the compilers gets them with the JVM's own settings. */
+    private static void addUnlessChosen(final List<String> options, final List<String> compilers) {
+        if (options.stream().noneMatch(option -> option.startsWith(COMPILERS))) {
+            options.addAll(0, compilers);
+        }
     }
 
     private static void check(final boolean holds, final String message) {

@@ -1,0 +1,46 @@
+package io.berth.ops.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The compilers that the processes of a local cluster get. */
+class CompilerOptionsTest {
+    private static final String FIRST_ONLY = "-XX:TieredStopAtLevel=1";
+    private static final String LESS_INLINING = "-XX:MaxInlineLevel=9";
+
+    private final LocalClusterContext context = new LocalClusterContext().nodes(3).workers(3);
+
+    @Test
+    void shouldKeepOnlyTheNodesFromTheOptimisingCompilerOnASmallMachine() {
+        context.fitJvmsTo(2);
+
+        assertTrue(context.nodeJvmOptions().contains(FIRST_ONLY));
+        for (final List<String> options :
+                List.of(context.workerJvmOptions(), context.frontEndJvmOptions())) {
+            assertFalse(options.contains(FIRST_ONLY));
+            assertTrue(options.contains(LESS_INLINING));
+        }
+    }
+
+    @Test
+    void shouldAddNothingWhereTheCallerHasChosenTheCompilers() {
+        final List<String> chosen =
+                context.workerJvmOption("-XX:TieredStopAtLevel=4").workerJvmOptions();
+
+        context.fitJvmsTo(2);
+
+        assertEquals(chosen, context.workerJvmOptions());
+    }
+
+    @Test
+    void shouldAddNothingWhereEachProcessHasACpu() {
+        context.fitJvmsTo(6);
+
+        assertFalse(context.nodeJvmOptions().contains(FIRST_ONLY));
+        assertFalse(context.workerJvmOptions().contains(LESS_INLINING));
+    }
+}
