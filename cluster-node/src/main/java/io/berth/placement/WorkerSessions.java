@@ -551,6 +551,10 @@ final class WorkerSessions {
 
     private void deactivate(final int worker, final int newState) {
         state.candidates.remove(worker);
+        if (state.level.isAtLeast(3) && (state.fleet.hasSuspects() || state.cpu.faulty() > 0)) {
+            // Calls may have waited for this worker rather than try a suspect one (rule 59).
+            core.scheduler.capacityFreed();
+        }
         state.cell.add(CellTable.TOTAL_MB, -workers.get(worker, WorkerTable.MEMORY_MB));
         state.cell.add(CellTable.USED_MB, -workers.get(worker, WorkerTable.USED_MB));
         setState(worker, newState);
