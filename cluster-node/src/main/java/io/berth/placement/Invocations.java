@@ -343,7 +343,9 @@ final class Invocations {
                         > 0;
         if (limit != RejectReason.NONE) {
             rejectAtLimit(invocation, limit, Limits.RETRY_CONCURRENCY_NS);
-        } else if (isSandboxExpected) {
+        } else if (isSandboxExpected
+                || core.cpuGate.isHeld(function)
+                || core.starts.choice.lacksOnlyStartSlot(function)) {
             final long deadlineNs = table.get(invocation, InvocationTable.DEADLINE_AT_NS);
             table.set(invocation, InvocationTable.RECALL, 0);
             wakeAt(invocation, deadlineNs);

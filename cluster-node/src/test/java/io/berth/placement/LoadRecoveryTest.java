@@ -1,7 +1,9 @@
 package io.berth.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.berth.schemas.protocol.RejectReason;
 import org.junit.jupiter.api.Test;
 
 /** Cases from the fault simulation, in which a wait or an estimate outlived its reason. */
@@ -19,5 +21,27 @@ class LoadRecoveryTest {
         fleet.cell.closeSession(small.session);
 
         assertEquals(1, fleet.startsOn(faulty));
+    }
+
+    @Test
+    void shouldLetACallWaitForAStartSlotAfterABookingHasFreedItsLimit() {
+        final Cell.Worker worker = fleet.worker("a", 1);
+        fleet.call(fleet.function("booked"), 1, LoadedCell.BOOKS);
+        fleet.cell.tenantLimit("acme", 1);
+        final long other =
+                fleet.function(
+                        "other", "g", 30_000, PlacementCommands.FunctionSettings.NONE_RESERVED);
+        for (int i = 0; i < 3; i++) {
+            fleet.invoke(other, 0);
+        }
+        fleet.invoke(fleet.function("f"), 0);
+        worker.bookingOverAndStopped(fleet.placed().get(0));
+
+        fleet.cell.pass(100);
+
+        assertFalse(fleet.cell.out.has("rejected"));
+        assertEquals(RejectReason.NO_START_SLOT, fleet.cause());
+        fleet.finishStarts();
+        assertEquals(1 + 3 + 1, fleet.placed().size());
     }
 }
