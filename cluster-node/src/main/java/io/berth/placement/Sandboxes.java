@@ -229,6 +229,7 @@ final class Sandboxes {
         state.slots.free(slot);
         if (table.get(sandbox, SandboxTable.HELD) == 0) {
             workers.add(table.get(sandbox, SandboxTable.WORKER), WorkerTable.BUSY, -1);
+            core.loads.sandboxFreed(table.get(sandbox, SandboxTable.WORKER));
         }
         core.limits.changeInFlight(function, -1);
         core.keepAlive.afterRelease(function);

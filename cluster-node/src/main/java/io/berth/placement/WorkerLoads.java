@@ -167,6 +167,16 @@ final class WorkerLoads {
         }
     }
 
+    /**
+     * A sandbox of the worker holds no slot any more. If none does, nothing is booked there. An
+     * idle worker sends no report that would correct what is left of the estimates.
+     */
+    void sandboxFreed(final int worker) {
+        if (state.level.isAtLeast(3) && workers.get(worker, WorkerTable.BUSY) == 0) {
+            workers.set(worker, WorkerTable.BOOKED_DEMAND, 0);
+        }
+    }
+
     private boolean isReported(final int invocation, final int worker) {
         return core.bookings.isBooking(invocation) && reports(worker);
     }

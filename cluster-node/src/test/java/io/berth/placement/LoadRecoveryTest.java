@@ -3,7 +3,9 @@ package io.berth.placement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.berth.placement.RecordingOutput.Said;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.WorkerEventKind;
 import org.junit.jupiter.api.Test;
 
 /** Cases from the fault simulation, in which a wait or an estimate outlived its reason. */
@@ -43,5 +45,21 @@ class LoadRecoveryTest {
         assertEquals(RejectReason.NO_START_SLOT, fleet.cause());
         fleet.finishStarts();
         assertEquals(1 + 3 + 1, fleet.placed().size());
+    }
+
+    @Test
+    void shouldForgetTheEstimateForABookingOfWhichItsWorkerNeverHeard() {
+        final Cell.Worker worker = fleet.worker("a", 1);
+        final long function = fleet.computing("f");
+        fleet.call(function, 1, LoadedCell.BOOKS);
+        final Said booking = fleet.placed().get(0);
+        // A new version has no share, so less is taken back than was added.
+        fleet.function("acme", "f", 20_000, PlacementCommands.FunctionSettings.NONE_RESERVED);
+
+        fleet.client.cancel(0, 1);
+
+        worker.event(WorkerEventKind.REVOKED, booking.longArg(6), booking.longArg(5));
+
+        assertEquals(0, fleet.demandOn(worker));
     }
 }
