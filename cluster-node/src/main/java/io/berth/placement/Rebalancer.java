@@ -117,13 +117,14 @@ final class Rebalancer {
         }
     }
 
-    /** A background start never takes anything from a call that waits. */
+    /** A background start takes nothing from a call that waits, and no steps beyond the budget. */
     private boolean mayStart(final int function) {
         return state.nowNs() >= functions.get(function, FunctionTable.MOVE_AT_NS)
                 && functions.get(function, FunctionTable.STARTING)
                                 + functions.get(function, FunctionTable.EVICTIONS)
                                 + functions.get(function, FunctionTable.DELETED)
                         == 0
+                && core.steps.areLeft()
                 && !core.capacity.isContended()
                 && !core.startFailures.isBackingOff(function)
                 && core.scaleUp.untilNextNs(function) == 0;

@@ -11,6 +11,8 @@ import io.berth.placement.OperatorRequests.CreateFunction;
 import io.berth.placement.OperatorRequests.DeleteFunction;
 import io.berth.placement.OperatorRequests.DrainWorker;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.WorkerRequests.BookingUse;
+import io.berth.placement.WorkerRequests.WorkerPulse;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FunctionTable;
@@ -261,6 +263,111 @@ class StepBudgetTest {
             worker.event(WorkerEventKind.BOOKING_ENDED, recall.longArg(4), recall.longArg(6));
             checkEntry();
         }
+    }
+
+    private void report(final Cell.Worker from, final int available, final long... computing) {
+        from.applyAll();
+        final WorkerPulse pulse =
+                Messages.message(
+                        WorkerPulse.class,
+                        from.session,
+                        from.id,
+                        from.epoch,
+                        from.applied,
+                        from.nextEvent - 1,
+                        ++from.pulse);
+        pulse.load().cores = available;
+        pulse.load().availableCpu = available;
+        for (final long one : computing) {
+            pulse.load().add(one, 1, 10 * Cell.MS, 10 * Cell.MS);
+        }
+        cell.machine.receive(cell.nowNs, pulse);
+    }
+
+    private void finishStarts(final Cell.Worker on) {
+        while (cell.out.has("startSandbox")) {
+            final List<Said> starts = cell.out.all("startSandbox");
+            cell.out.said.removeIf(said -> said.name().equals("startSandbox"));
+            starts.forEach(s -> on.event(WorkerEventKind.STARTED, s.longArg(4), 0));
+        }
+    }
+
+    @Test
+    void shouldChargeOnlyTheOldestCallsAnewForANewShare() {
+        makeBusy();
+        begin();
+        report(worker, 1_000, function);
+        checkEntry();
+        assertEquals(64 * 952, cell.machine.core.loads.demand(CellIds.index(worker.id)));
+    }
+
+    @Test
+    void shouldReleaseALongQueueThatHasStalledInBoundedEntries() {
+        addLargeWorker();
+        makeFunction();
+        cell.function(
+                FunctionMaker.named("f")
+                        .memoryMb(1)
+                        .maxQueued(4 * MANY)
+                        .scaleUpSize(2 * MANY)
+                        .keepAliveMs(10_000)
+                        .settings());
+        invokeAll(1, LONG_MS);
+        finishStarts(worker);
+        cell.out
+                .all("placed")
+                .forEach(p -> worker.event(WorkerEventKind.COMPLETED, p.longArg(6), p.longArg(5)));
+        cell.pass(100);
+        report(worker, 50_000, function);
+        begin();
+        invokeAll(2, LONG_MS);
+        assertTrue(cell.out.all("placed").size() < MANY / 4, "most calls wait for CPU");
+        before = cell.machine.core.steps.taken();
+        tick(1_000);
+        goOn(MANY);
+        assertEquals(MANY, cell.out.all("placed").size());
+    }
+
+    @Test
+    void shouldMakeRoomForManyMovesInBoundedEntries() {
+        worker = cell.worker("slow", 1, 65_536);
+        worker.use();
+        final long[] hot = new long[LoadReport.MAX_FUNCTIONS];
+        for (int i = 0; i < hot.length; i++) {
+            hot[i] = cell.function(FunctionMaker.of("hot", "h" + i).memoryMb(16).settings());
+            client.invoke(i, 1, hot[i], MAY_WAIT | MAY_BOOK, LONG_MS);
+            finishStarts(worker);
+        }
+        final BookingUse use =
+                Messages.message(BookingUse.class, worker.session, worker.id, worker.epoch);
+        cell.out.all("placed").forEach(p -> use.add(p.longArg(6), p.longArg(5), Cell.MS, 1, 1));
+        for (int i = 0; i < 64; i++) {
+            addFullWorker(i);
+        }
+        report(worker, 100, hot);
+        begin();
+        cell.machine.receive(cell.nowNs, use);
+        checkEntry();
+        assertTrue(cell.out.has("stopSandbox"), "room is made for a move");
+    }
+
+    /** It has free cores, and sixteen idle sandboxes that fill its memory. */
+    private void addFullWorker(final int number) {
+        final Cell.Worker full = cell.new Worker("full" + number, 1);
+        full.labels = "full";
+        full.hello(cell.newSession(), 1, 16);
+        report(full, 8_000);
+        final long small =
+                cell.function(
+                        FunctionMaker.named("s" + number).memoryMb(1).labels("full").settings());
+        for (int slot = 100; slot < 116; slot++) {
+            client.invoke(slot, number + 1, small, MAY_WAIT, LONG_MS);
+        }
+        finishStarts(full);
+        cell.out
+                .all("placed")
+                .forEach(p -> full.event(WorkerEventKind.COMPLETED, p.longArg(6), p.longArg(5)));
+        cell.out.clear();
     }
 
     @Test
