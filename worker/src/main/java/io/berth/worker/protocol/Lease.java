@@ -110,6 +110,9 @@ final class Lease {
         if (!held || helloSentNs - answeredSendNs > 0) {
             answeredSendNs = helloSentNs;
         }
+        if (lastNumber == 0) {
+            lastSendNs = helloSentNs; // The clock may count from anywhere.
+        }
         durationNs = leaseNs;
         held = true;
         over = false;
