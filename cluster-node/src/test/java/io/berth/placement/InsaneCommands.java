@@ -120,7 +120,9 @@ final class InsaneCommands {
                                 new WorkerHello(
                                         a, b, c, d, 0, 0, 0, 0, 100, 10, 3, "w\ud800", "x", ""));
             case 7:
-                return m -> m.receive(now, message(WorkerPulse.class, a, b, c, d, a, b));
+                final WorkerPulse pulse = message(WorkerPulse.class, a, b, c, d, a, b);
+                new InsaneCommands(new Random(a)).fill(pulse.load());
+                return m -> m.receive(now, pulse);
             case 8:
                 return m -> {
                     final WorkerEvents events = message(WorkerEvents.class, a, b, c, d, a, b);
@@ -239,7 +241,19 @@ final class InsaneCommands {
                 e > 0 ? null : ",,");
     }
 
-    private long weird() {
+    /** A report of which every figure may be out of range, with a function that is none. */
+    void fill(final LoadReport load) {
+        load.cores = weird();
+        load.availableCpu = weird();
+        load.idleCpu = weird();
+        load.bookedDemand = weird();
+        load.startDemand = weird();
+        load.speed = (int) weird();
+        load.isFaulty = random.nextBoolean();
+        load.add(weird(), (int) weird(), weird(), weird());
+    }
+
+    long weird() {
         switch (random.nextInt(6)) {
             case 0:
                 return 0;

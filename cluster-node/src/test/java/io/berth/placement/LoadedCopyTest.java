@@ -12,6 +12,7 @@ import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.WorkerRequests.WorkerEvents;
 import io.berth.placement.state.CellIds;
 import io.berth.schemas.protocol.RefuseReason;
+import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.List;
 import java.util.function.Consumer;
@@ -121,6 +122,28 @@ class LoadedCopyTest {
             entries++;
         }
         assertTrue(entries > 0, "the look takes more than one entry");
+    }
+
+    @Test
+    void shouldEndAWaitForCpuAtTheSameEntryAsOneThatWasNeverLoaded() {
+        final LoadedCell fleet = new LoadedCell();
+        fleet.worker("a", 1);
+        fleet.worker("b", 2);
+        fleet.call(fleet.computing("f"), 40, 0);
+        final int starts = fleet.starts().size();
+        assertEquals(RejectReason.NO_CPU, fleet.cause());
+
+        for (int entry = 0; entry < 20; entry++) {
+            final PlacementStateMachine loaded =
+                    Snapshots.load(Snapshots.save(fleet.cell.machine), copyOut.asOutput());
+            fleet.cell.nowNs += 100 * Cell.MS;
+            fleet.cell.machine.timerFired(fleet.cell.nowNs, 0);
+            loaded.timerFired(fleet.cell.nowNs, 0);
+            assertEquals(fleet.cell.machine.rollingDigest(), loaded.rollingDigest(), "outputs");
+            assertEquals(fleet.cell.machine.structuralDigest(), loaded.structuralDigest(), "state");
+        }
+        assertTrue(
+                fleet.starts().size() > starts, "the function has stalled, and got more sandboxes");
     }
 
     @Test

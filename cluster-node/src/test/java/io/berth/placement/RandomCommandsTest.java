@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.state.CellTable;
+import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +22,10 @@ class RandomCommandsTest {
 
     private int recalls;
     private int keeps;
+    private boolean areLoadsReported;
+
+    /** Commands after which some function waited for CPU. */
+    private int holds;
 
     /** Null: no sandbox is shared. */
     private RandomSharing sharing;
@@ -49,6 +55,21 @@ class RandomCommandsTest {
         assertTrue(joined > 20, joined + " calls joined others");
     }
 
+    @Test
+    void shouldKeepInvariantsAndDecideAlikeWhateverLoadIsReported() {
+        areLoadsReported = true;
+        for (long seed = 1; seed <= Long.getLong("berth.seeds", 6); seed++) {
+            run(seed, seed % 2 == 0);
+        }
+        assertTrue(holds > 100, holds + " commands left a function waiting for CPU");
+    }
+
+    private static boolean isAnyHeld(final PlacementStateMachine machine) {
+        final FunctionTable functions = machine.state().functions;
+        return IntStream.range(0, functions.highWater())
+                .anyMatch(one -> functions.isLive(one) && machine.core.cpuGate.isHeld(one));
+    }
+
     private PlacementStateMachine run(final long seed, final boolean areBooked) {
         final RecordingOutput firstOut = new RecordingOutput();
         RecordingOutput secondOut = new RecordingOutput();
@@ -60,7 +81,11 @@ class RandomCommandsTest {
         final RandomCommands commands = new RandomCommands(seed, areBooked);
         for (int i = 0; i < COMMANDS; i++) {
             final RandomCommands.Command command = commands.next(first);
-            if (sharing == null) {
+            if (areLoadsReported) {
+                command.on(RandomLoads.before(first));
+                command.on(RandomLoads.before(second));
+                holds += isAnyHeld(first) ? 1 : 0;
+            } else if (sharing == null) {
                 command.on(first);
                 command.on(second);
             } else {
