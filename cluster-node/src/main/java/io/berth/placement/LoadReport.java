@@ -19,11 +19,13 @@ public final class LoadReport {
     public int speed;
     public boolean isFaulty;
 
-    int functions;
-    final long[] functionIds = new long[MAX_FUNCTIONS];
-    final int[] functionVersions = new int[MAX_FUNCTIONS];
-    final long[] cpuNs = new long[MAX_FUNCTIONS];
-    final long[] runNs = new long[MAX_FUNCTIONS];
+    /** How many entries of the following arrays are measurements. */
+    public int functions;
+
+    public final long[] functionIds = new long[MAX_FUNCTIONS];
+    public final int[] functionVersions = new int[MAX_FUNCTIONS];
+    public final long[] cpuNs = new long[MAX_FUNCTIONS];
+    public final long[] runNs = new long[MAX_FUNCTIONS];
 
     /** Makes this the report of a pulse that has none. */
     public void clear() {

@@ -186,6 +186,11 @@ public final class PlacementStateMachine implements PlacementCommands, Placement
         StateWalk.workers(state, visitor);
     }
 
+    /** Shows the visitor the demand on every worker, and every function that waits for CPU. */
+    public void forEachLoad(final LoadVisitor visitor) {
+        StateWalk.load(state, visitor);
+    }
+
     /**
      * Recounts everything, see {@link StateInvariants}; for tests and simulations, between entries.
      *

@@ -4,6 +4,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;
+import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RequestSlotTable;
@@ -116,6 +117,30 @@ final class StateWalk {
                         table.get(i, WorkerTable.USED_MB),
                         table.get(i, WorkerTable.MAX_SANDBOXES),
                         table.get(i, WorkerTable.SANDBOXES));
+            }
+        }
+    }
+
+    static void load(final PlacementState state, final LoadVisitor visitor) {
+        final WorkerTable workers = state.workers;
+        for (int i = 0; i < workers.highWater(); i++) {
+            if (workers.isLive(i)) {
+                visitor.onWorker(
+                        state.workerId(i),
+                        workers.get(i, WorkerTable.AVAILABLE_CPU),
+                        workers.get(i, WorkerTable.FAULTY) == 1,
+                        workers.get(i, WorkerTable.CHARGED_DEMAND),
+                        workers.get(i, WorkerTable.BOOKED_DEMAND),
+                        workers.get(i, WorkerTable.START_DEMAND));
+            }
+        }
+        final FunctionTable functions = state.functions;
+        for (int i = 0; i < functions.highWater(); i++) {
+            if (functions.isLive(i) && functions.get(i, FunctionTable.CPU_WAIT_SINCE_NS) != 0) {
+                visitor.onCpuWait(
+                        state.functionId(i),
+                        functions.get(i, FunctionTable.CPU_WAIT_SINCE_NS),
+                        functions.get(i, FunctionTable.HELD_FOR_CPU) == 1);
             }
         }
     }
