@@ -231,6 +231,9 @@ final class LoadTracker implements LoadListener {
      */
     private int fraction(final long durationNs, final long nowNs, final long sinceNs) {
         final long spanNs = Math.min(nowNs - roundNs, nowNs - sinceNs);
+        if (durationNs < 0) {
+            return 0; // A counter of the meter has gone back.
+        }
         return durationNs >= spanNs ? ONE : (int) (durationNs * ONE / spanNs);
     }
 }

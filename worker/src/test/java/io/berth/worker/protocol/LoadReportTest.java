@@ -161,6 +161,20 @@ class LoadReportTest {
     }
 
     @Test
+    void shouldBearANegativeSampleInARoundThatTakesNoTime() {
+        worker.kind = SandboxKind.PROCESS;
+        worker.commandStart(2);
+        idleRounds(2);
+
+        meter.onSandboxCpu(2, -MS, 0, true);
+        endRound();
+        meter.onSandboxCpu(2, -MS, 0, true);
+        idleRounds(1);
+
+        assertEquals(0, last().startDemand());
+    }
+
+    @Test
     void shouldReportNothingBelowLevel3() {
         worker.peers.featureLevel = 2;
         worker.ackAll();
