@@ -156,10 +156,7 @@ final class AnswerChecker {
         }
         // The load of the worker is as of each answer, and no part of the placement.
         final Call placement =
-                output.with("sessionId", 0L)
-                        .with("cpuShare", 0)
-                        .with("availableCpu", 0)
-                        .with("cpuDemand", 0L);
+                essenceOf(output).with("cpuShare", 0).with("availableCpu", 0).with("cpuDemand", 0L);
         if (token == known.token && !placement.equals(known.placement)) {
             throw new CheckFailure(
                     "another placement with the same token: "
@@ -169,6 +166,11 @@ final class AnswerChecker {
         }
         known.token = token;
         known.placement = placement;
+    }
+
+    /** A repeated answer may go to another session, and at a higher feature level. */
+    private static Call essenceOf(final Call output) {
+        return output.with("sessionId", 0L).with("level", 0);
     }
 
     private void onWaiting(final Call output) {
@@ -197,7 +199,7 @@ final class AnswerChecker {
         final RequestKey request = RequestKey.of(output);
         final InvocationState end = output.argument("end");
         final Answers known = answersTo(request);
-        final Call over = output.with("sessionId", 0L);
+        final Call over = essenceOf(output);
         if (known.over != null && !known.over.equals(over)) {
             throw new CheckFailure("a booking was over as " + known.over + " and then " + over);
         }

@@ -23,6 +23,12 @@ final class BadStarts extends RunScript {
         healed = true;
     }
 
+    /** Hundreds of provisioned sandboxes would take too long to start on a small CPU. */
+    @Override
+    int startComputing(final SimulationRandom random) {
+        return healed ? 0 : super.startComputing(random);
+    }
+
     @Override
     Start start(final SimulationRandom random, final String onWorker, final String ofFunction) {
         if (healed) {

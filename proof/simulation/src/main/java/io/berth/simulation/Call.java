@@ -2,6 +2,7 @@ package io.berth.simulation;
 
 import io.berth.placement.EgressMessage;
 import io.berth.placement.IngressMessage;
+import io.berth.placement.LoadReport;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -141,10 +142,21 @@ public final class Call {
             final List<Field> fields =
                     type == Object.class ? new ArrayList<>() : fields(type.getSuperclass());
             Arrays.stream(type.getDeclaredFields())
-                    .filter(field -> Modifier.isPublic(field.getModifiers()) || isComponent(field))
+                    .filter(
+                            field ->
+                                    Modifier.isPublic(field.getModifiers())
+                                            || isComponent(field)
+                                            || isHiddenValue(field))
                     .peek(field -> field.setAccessible(true))
                     .forEach(fields::add);
             return fields;
+        }
+
+        /** The load in a pulse, and the feature level that decides the form of an answer. */
+        private static boolean isHiddenValue(final Field field) {
+            return field.getType() == LoadReport.class
+                    || field.getDeclaringClass() == EgressMessage.class
+                            && field.getName().equals("level");
         }
 
         private static boolean isComponent(final Field field) {
@@ -161,7 +173,8 @@ public final class Call {
 
         private static Object valueOf(final Field field, final Object message) {
             try {
-                return field.get(message);
+                final Object value = field.get(message);
+                return value instanceof LoadReport report ? ReportedLoad.of(report) : value;
             } catch (final IllegalAccessException e) {
                 throw new IllegalStateException(e);
             }
@@ -192,7 +205,12 @@ public final class Call {
             }
             final Object made = constructor.newInstance();
             for (int i = 0; i < values.length; i++) {
-                fields.get(i).set(made, values[i]);
+                final Field field = fields.get(i);
+                if (values[i] instanceof ReportedLoad load) {
+                    load.writeTo((LoadReport) field.get(made));
+                } else if (field.getType() != LoadReport.class) {
+                    field.set(made, values[i]);
+                }
             }
             return made;
         }

@@ -30,7 +30,8 @@ final class Checker implements EntryObserver {
     private final BookingChecker bookings;
     private final RefusalChecker refusals;
     private final CommandChecker commands = new CommandChecker();
-    private final Twin twin = new Twin();
+    private final LoadChecker load;
+    private final Twin twin;
     private final Map<Long, Long> startCommands = new HashMap<>();
     private final Set<Long> placedTokens = new HashSet<>();
     private StateView state = StateView.EMPTY;
@@ -51,6 +52,8 @@ final class Checker implements EntryObserver {
         time = new TimeChecker(limits);
         refusals = new RefusalChecker(cell.workerEvents);
         bookings = new BookingChecker(limits, cell.workerEvents);
+        load = new LoadChecker(world, limits);
+        twin = new Twin(world.coverage::add);
     }
 
     CallChecker calls() {
@@ -69,6 +72,11 @@ final class Checker implements EntryObserver {
     /** What is provisioned and not there although there is room, or null. */
     String missing() {
         return restored == null ? keep.missing(state) : null;
+    }
+
+    /** What the balancer has wrong about the CPUs of an idle worker, or null. */
+    String loadError() {
+        return load.lastingError(state);
     }
 
     long begun() {
@@ -105,6 +113,7 @@ final class Checker implements EntryObserver {
     @Override
     public void onEntry(final List<Call> entry, final List<Call> outputs, final StateView view) {
         entries++;
+        load.onEntry(entry.get(0));
         if (ignoresTheLog) {
             return;
         }
@@ -143,6 +152,7 @@ final class Checker implements EntryObserver {
         keep.onStep(step);
         descriptions.onStep(step);
         bookings.onStep(step);
+        load.onStep(step);
         if (world.settings.mix() == Mix.SCARCE) {
             fairness.onStep(step);
         }
@@ -278,6 +288,10 @@ final class Checker implements EntryObserver {
 
     void onSaid(final SimulatedWorker worker, final DirectBuffer message) {
         check(() -> cell.onSaid(worker, message));
+    }
+
+    void onSent(final SimulatedWorker worker, final DirectBuffer message) {
+        check(() -> load.onSent(worker, message));
     }
 
     void onAnswered(final SimulatedWorker worker, final DirectBuffer message) {

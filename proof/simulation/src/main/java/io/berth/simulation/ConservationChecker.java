@@ -4,8 +4,9 @@ import org.agrona.collections.LongHashSet;
 
 /**
  * Nothing waits for what is there, by the limits that operators were told: at rest no invocation
- * waits while a sandbox of its function is idle and every limit leaves a slot. What the state
- * machine says of itself is a check of its own.
+ * waits while a sandbox of its function is idle and every limit leaves a slot, unless it waits for
+ * CPU, which the twin and {@link LoadChecker} judge. What the state machine says of itself is a
+ * check of its own.
  */
 final class ConservationChecker {
     private final KnownLimits limits;
@@ -42,6 +43,7 @@ final class ConservationChecker {
         if (!hasIdle(function, step)
                 || function.isDeleted()
                 || function.isDisabled()
+                || after.load().isHeld(function.id)
                 || limits.inFlight(tenant, after) >= limits.tenant(tenant).concurrencyLimit()
                 || OrderChecker.leavesRoom(tenant, step.before())
                 || OrderChecker.leavesRoom(tenant, after)) {

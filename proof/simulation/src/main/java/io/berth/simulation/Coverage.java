@@ -2,6 +2,7 @@ package io.berth.simulation;
 
 import io.berth.placement.OperatorRequests;
 import io.berth.wire.BookingMark;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,7 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Counts bookings and commands of operators, so that a summary shows what was put to the test. */
+/**
+ * Counts bookings, decisions by load and commands of operators, so that a summary shows what was
+ * put to the test.
+ */
 final class Coverage implements EntryObserver {
     private record Command(long workerId, long number) {}
 
@@ -17,6 +21,7 @@ final class Coverage implements EntryObserver {
     private final Set<Long> granted = new HashSet<>();
     private final Set<Command> recalls = new HashSet<>();
     private final Set<Command> withdrawn = new HashSet<>();
+    private final Map<LoadEvent, Long> load = new EnumMap<>(LoadEvent.class);
     private long runs;
 
     Coverage() {
@@ -52,6 +57,15 @@ final class Coverage implements EntryObserver {
 
     void onBegin(final SandboxRun run) {
         runs += run.number > 0 ? 1 : 0;
+    }
+
+    void add(final LoadEvent event) {
+        load.merge(event, 1L, Long::sum);
+    }
+
+    /** How often each event has happened; those that have not are left out. */
+    Map<LoadEvent, Long> load() {
+        return new EnumMap<>(load);
     }
 
     BookingCounts bookings() {

@@ -26,7 +26,15 @@ public enum FaultKind {
     PAYLOADS_LOST("payload messages lost"),
     PAYLOADS_LATE("payload messages after those of the next connection"),
     FORGED_PLACEMENTS("forged placements"),
-    BAD_STARTS("starts that fail or hang");
+    BAD_STARTS("starts that fail or hang"),
+    OTHER_PROGRAMS("other programs that take or leave CPUs"),
+    HOST_FAULTS("faults of a worker's host"),
+    FUNCTION_CHANGES("functions that begin to compute, wait or block"),
+    METERS_LATE("CPU meters that are late"),
+    METERS_STOPPED("CPU meters that stop"),
+    METERS_WRONG("CPU meters that are absurd, stuck or oscillate"),
+    REPORTS_LOST("load reports lost on their way to the log"),
+    OLD_PEERS("clients and workers that read schema version 2");
 
     private final String text;
 

@@ -19,6 +19,7 @@ final class FaultPlan {
 
     private final World world;
     private final Faults faults;
+    private final LoadFaults loadFaults;
     private final List<Act> performed = new ArrayList<>();
     private final long paceSeed;
     private boolean stopped;
@@ -54,6 +55,7 @@ final class FaultPlan {
     FaultPlan(final World world) {
         this.world = world;
         faults = new Faults(world);
+        loadFaults = new LoadFaults(world);
         paceSeed = SimulationRandom.seed(world.settings.seed(), "pace");
     }
 
@@ -70,7 +72,20 @@ final class FaultPlan {
                     .next(1);
         }
         if (isFaulty) {
-            new Stream("fault", FaultPlan::seldom, faults::actAtRandom).next(1);
+            // A wait for CPU, or a move, needs some seconds without an election.
+            final int calm = world.settings.isSaturated() ? 2 : 1;
+            new Stream("fault", random -> calm * seldom(random), faults::actAtRandom).next(1);
+        }
+        if (world.settings.cpus()) {
+            new Stream(
+                            "load",
+                            random -> random.between(20 * MS, 2 * SECOND),
+                            loadFaults::actAtRandom)
+                    .next(1);
+        }
+        if (world.settings.upgrade()) {
+            new Stream("upgrade", random -> random.between(SECOND, 15 * SECOND), faults::raiseLevel)
+                    .next(1);
         }
         if (world.settings.versions()) {
             new Stream(
@@ -92,6 +107,9 @@ final class FaultPlan {
     /** No more calls and no more faults. */
     void stop() {
         stopped = true;
+        if (world.settings.cpus()) {
+            loadFaults.heal();
+        }
     }
 
     /** The acts that were performed, in order. */
@@ -125,6 +143,9 @@ final class FaultPlan {
     private long paceNs() {
         if (world.settings.mix() == Mix.SCARCE) {
             return 15 * MS;
+        }
+        if (world.settings.isSaturated()) {
+            return 300 * MS;
         }
         final SimulationRandom random =
                 SimulationRandom.of(paceSeed, world.time.nowNs() / LONGEST_PACE_NS);

@@ -93,6 +93,13 @@ final class Faults {
         time.after(gapNs, () -> world.cluster.elect(clockOffsetNs(random)));
     }
 
+    /** A feature level comes into force with a new term. */
+    void raiseLevel(final SimulationRandom random) {
+        if (world.cluster.raiseLevel()) {
+            changeLeader(random);
+        }
+    }
+
     private void restartAllNodes(final SimulationRandom random) {
         if (!world.cluster.hasLeader()) {
             return;

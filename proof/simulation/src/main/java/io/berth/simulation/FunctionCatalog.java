@@ -8,6 +8,13 @@ final class FunctionCatalog {
 
     private static final List<String> NAMES = List.of("f0", "f1", "f2", "f3", "f4", "f5", "f6");
 
+    /** Whether most calls go to two functions. */
+    private final boolean isSkewed;
+
+    FunctionCatalog(final boolean isSkewed) {
+        this.isSkewed = isSkewed;
+    }
+
     static String tenantOf(final String function) {
         return "t" + (function.charAt(1) - '0') % TENANTS;
     }
@@ -18,6 +25,9 @@ final class FunctionCatalog {
 
     /** A function to call; the last of the catalog is rarely there. */
     String any(final SimulationRandom caller) {
+        if (isSkewed && caller.perMille(750)) {
+            return NAMES.get(caller.perMille(700) ? 0 : 1);
+        }
         return NAMES.get(caller.perMille(20) ? NAMES.size() - 1 : caller.below(NAMES.size() - 1));
     }
 }

@@ -52,6 +52,7 @@ public final class HeartView {
                 sandboxesOf(machine),
                 workersOf(machine),
                 tenantsOf(machine),
+                LiveLoad.of(machine),
                 !machine.hasWork() && !machine.isOverdue(),
                 machine.hasWork() ? null : machine.unservedHead());
     }

@@ -13,7 +13,7 @@ public record LiveSandbox(
         boolean pooled,
         boolean retiring) {
     /** STARTING, IDLE or BUSY, and not retiring. */
-    boolean isUsable() {
+    public boolean isUsable() {
         return state == SandboxState.STARTING
                 || state == SandboxState.IDLE
                 || state == SandboxState.BUSY && !retiring;

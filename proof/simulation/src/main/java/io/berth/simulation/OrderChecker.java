@@ -187,6 +187,7 @@ final class OrderChecker {
             final String tenant,
             final Step step) {
         if (rival.isDeleted()
+                || step.after().load().waits().containsKey(rival.id)
                 || !hasIdleThroughout(rival, step)
                 || leavesRoom(tenant, step.before())
                 || leavesRoom(tenant, step.after())) {

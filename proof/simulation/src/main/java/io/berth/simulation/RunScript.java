@@ -28,6 +28,18 @@ class RunScript {
         return expectedNs / 2 + random.between(0, expectedNs);
     }
 
+    /** The thousandths of a start that need a CPU. */
+    int startComputing(final SimulationRandom random) {
+        return random.perMille(750) ? 1_000 : 100;
+    }
+
+    /** How long a run of a function with this usual duration takes. */
+    long usualRunNs(final SimulationRandom random, final long usualNs, final long timeoutNs) {
+        return random.perMille(10)
+                ? runNs(random, timeoutNs)
+                : usualNs / 2 + random.between(0, usualNs);
+    }
+
     long runNs(final SimulationRandom random, final long timeoutNs) {
         final int kind = random.below(1_000);
         if (kind < 600) {

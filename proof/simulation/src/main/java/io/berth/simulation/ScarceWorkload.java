@@ -64,6 +64,12 @@ final class ScarceWorkload extends Workload {
                 1_000);
     }
 
+    /** Shares are not promised where start slots are short. */
+    @Override
+    FunctionSettings withAnyKind(final FunctionSettings settings) {
+        return settings;
+    }
+
     @Override
     Shape worker(final int number) {
         return new Shape((int) random.between(300, 800), 64, "");

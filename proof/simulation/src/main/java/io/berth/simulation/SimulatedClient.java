@@ -45,7 +45,10 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
     SimulatedClient(final World world, final String name) {
         super(name, world.time, world.random(name), world.trace, world.cluster);
         this.world = world;
-        isSteady = world.settings.hasSteadyCallers();
+        isSteady =
+                world.settings.hasSteadyCallers()
+                        || world.settings.isSaturated()
+                                && world.random(name + " steady").perMille(750);
         habits = world.random(name + " again");
     }
 
@@ -162,7 +165,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
                 function,
                 deadlineNs,
                 act.perMille(300) ? act.between(50 * MS, deadlineNs) : 0,
-                act.perMille(850),
+                act.perMille(world.settings.isSaturated() ? 600 : 850),
                 act.perMille(250));
     }
 
@@ -170,7 +173,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
     private void perhapsCallAgain(final SimulatedCall ended) {
         final boolean hasRun = ended.end == ClientEnd.RAN;
         final int perMille = !isSteady ? againPerMille : hasRun ? 980 : 300;
-        if (world.settings.bookings() && callsAgain && habits.perMille(perMille)) {
+        if ((world.settings.bookings() || isSteady) && callsAgain && habits.perMille(perMille)) {
             later(
                     hasRun && (isSteady || habits.perMille(800))
                             ? 0
@@ -217,6 +220,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
 
     @Override
     protected void onStart() {
+        schemaVersion = world.schemaVersion(this);
         closed = false;
         history = world.history.begin(SourceKind.CLIENT, name());
         final SimulationRandom entropy = random.fork();
@@ -277,6 +281,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
     // ---- what workers say
 
     void onReply(final byte[] message) {
+        checkReadable(message);
         protocol.onWorkerMessage(localNowNs(), new UnsafeBuffer(message), 0, message.length);
     }
 

@@ -64,7 +64,9 @@ final class SimulatedCluster {
     private Predicate<List<Call>> heldBack = message -> false;
     private long heldBackNs;
     private int outboxDropsPerMille;
+    private int delayedPerMille = 20;
     private int restoredEpoch;
+    private int featureLevel;
 
     SimulatedCluster(final World world) {
         time = world.time;
@@ -73,6 +75,7 @@ final class SimulatedCluster {
         counts = world.counts;
         wire = world.wire;
         seed = world.settings.seed();
+        featureLevel = world.settings.upgrade() ? 2 : FeatureLevel.NEWEST;
         random = SimulationRandom.of(seed, "election", 0);
     }
 
@@ -102,6 +105,11 @@ final class SimulatedCluster {
         outboxDropsPerMille = 0;
     }
 
+    /** From now on no message takes longer than a few milliseconds. */
+    void becomePunctual() {
+        delayedPerMille = 0;
+    }
+
     // ---- leaders
 
     /**
@@ -114,13 +122,20 @@ final class SimulatedCluster {
         clockOffsetNs = clockOffset;
         leaderUp = true;
         trace.add("cluster", () -> "elected, clock off by " + clockOffset / MS + "ms");
-        append(commands -> commands.newTerm(0, term, restoredEpoch, FeatureLevel.NEWEST));
+        append(commands -> commands.newTerm(0, term, restoredEpoch, featureLevel));
         for (final SimulatedSession session : List.copyOf(sessions.values())) {
             session.lastHeardNs = time.nowNs();
             tellNewLeader(session);
         }
         timers.forEach(this::armTimer);
         watchSessions(term);
+    }
+
+    /** Later terms begin at the newest feature level. Returns whether that is a change. */
+    boolean raiseLevel() {
+        final boolean isRaised = featureLevel < FeatureLevel.NEWEST;
+        featureLevel = FeatureLevel.NEWEST;
+        return isRaised;
     }
 
     /** The clock of the leader jumps; its timers go by it (they are due early, or late). */
@@ -374,14 +389,16 @@ final class SimulatedCluster {
         return true;
     }
 
-    private static long latencyNs(final SimulationRandom random) {
-        return random.perMille(20) ? random.between(MS, 300 * MS) : random.between(MS / 10, 3 * MS);
+    private long latencyNs(final SimulationRandom random) {
+        return random.perMille(delayedPerMille)
+                ? random.between(MS, 300 * MS)
+                : random.between(MS / 10, 3 * MS);
     }
 
     private void arrive(
             final SimulatedSession session, final long sentTerm, final List<Call> entry) {
         if (!session.openInLog || sentTerm != term) {
-            counts.add(FaultKind.REQUESTS_LOST);
+            countLost(entry);
             trace.add("cluster", () -> "lost on its way to the log: " + entry);
         } else if (leaderUp) {
             session.lastHeardNs = time.nowNs();
@@ -390,8 +407,15 @@ final class SimulatedCluster {
             counts.add(FaultKind.ANSWERS_UNSAID);
             append(entry, false);
         } else {
-            counts.add(FaultKind.REQUESTS_LOST);
+            countLost(entry);
             trace.add("cluster", () -> "lost without a leader: " + entry);
+        }
+    }
+
+    private void countLost(final List<Call> entry) {
+        counts.add(FaultKind.REQUESTS_LOST);
+        if (LoadChecker.loadOf(entry.get(0)) != null) {
+            counts.add(FaultKind.REPORTS_LOST);
         }
     }
 
@@ -475,7 +499,8 @@ final class SimulatedCluster {
             return;
         }
         final long number = session.nextEgressNumber(term);
-        post(session, message, wire.encode(sessionId, term, number, message), number);
+        final int version = session.owner.schemaVersion();
+        post(session, message, wire.encode(sessionId, version, term, number, message), number);
     }
 
     private void tellAll(final Call message) {

@@ -32,6 +32,7 @@ import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.OperatorRequests.UndrainWorker;
 import io.berth.placement.PlacementCommands;
+import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.wire.PayloadLimits;
@@ -296,7 +297,8 @@ final class SimulatedOperator extends SimulatedProcess {
     }
 
     void createFunction(final String name) {
-        createFunction(world.workload.function(name));
+        final FunctionSettings settings = world.workload.function(name);
+        createFunction(world.settings.cpus() ? world.workload.withAnyKind(settings) : settings);
     }
 
     void createFunction(final PlacementCommands.FunctionSettings settings) {

@@ -3,8 +3,11 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
+import io.berth.schemas.protocol.PeerVersionDecoder;
+import io.berth.wire.Downgrade;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A process with a monotonic clock of its own, a cluster session that it opens again when it is
@@ -21,6 +24,10 @@ abstract class SimulatedProcess implements SimulatedSession.Owner {
     protected final SimulationRandom random;
     protected final RecentLines trace;
     protected final SimulatedCluster cluster;
+
+    /** What this life announces. */
+    protected int schemaVersion = PeerVersionDecoder.SCHEMA_VERSION;
+
     private final String name;
     private final long pollIntervalNs;
     private final long clockOffsetNs;
@@ -54,6 +61,24 @@ abstract class SimulatedProcess implements SimulatedSession.Owner {
     @Override
     public final String name() {
         return name;
+    }
+
+    @Override
+    public final int schemaVersion() {
+        return schemaVersion;
+    }
+
+    /** A released program drops a message of a version that it does not know. */
+    protected final void checkReadable(final byte[] message) {
+        final int version = Downgrade.versionOf(new UnsafeBuffer(message));
+        if (version > schemaVersion) {
+            throw new CheckFailure(
+                    name
+                            + " gets a message of version "
+                            + version
+                            + ", and reads "
+                            + schemaVersion);
+        }
     }
 
     /** What this process reads from its monotonic clock. */
@@ -276,6 +301,7 @@ abstract class SimulatedProcess implements SimulatedSession.Owner {
                 () -> {
                     if (session == of) {
                         trace.add(name, () -> "gets " + egressNumber + "@" + term + " " + message);
+                        checkReadable(bytes);
                         onMessage(message, bytes);
                     }
                 });

@@ -3,7 +3,11 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 
 import io.berth.schemas.payload.RunEnd;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.simulation.FunctionHabits.Habit;
 import io.berth.wire.PayloadLimits;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -14,6 +18,7 @@ final class SimulatedSandboxes extends WorkerSandboxes {
     private final World world;
     private final SimulatedWorker worker;
     private final SimulationRandom random;
+    private final Map<Long, String> functionNames = new HashMap<>();
 
     SimulatedSandboxes(
             final World world, final SimulatedWorker worker, final SimulationRandom random) {
@@ -56,15 +61,19 @@ final class SimulatedSandboxes extends WorkerSandboxes {
     @Override
     protected void onStart(final Sandbox sandbox, final String functionName, final long startUpNs) {
         checkRoom();
+        functionNames.put(sandbox.functionId, functionName);
         final RunScript.Start start =
-                world.script.start(random, worker.registeredName(), functionName);
+                worker.cpu() != null && worker.cpu().isFaulty && sandbox.kind == SandboxKind.PROCESS
+                        ? RunScript.Start.FAILS
+                        : world.script.start(random, worker.registeredName(), functionName);
         if (start != RunScript.Start.GOOD) {
             world.counts.add(FaultKind.BAD_STARTS);
         }
         if (start == RunScript.Start.HANGS) {
             return;
         }
-        worker.inside(
+        startUp(
+                sandbox,
                 world.script.startUpNs(random, startUpNs),
                 () -> {
                     if (sandbox.gone) {
@@ -79,6 +88,22 @@ final class SimulatedSandboxes extends WorkerSandboxes {
                         worker.sandboxStarted(sandbox.id);
                     }
                 });
+    }
+
+    /** A synthetic sandbox only waits. */
+    private void startUp(final Sandbox sandbox, final long durationNs, final Runnable done) {
+        if (worker.cpu() == null || sandbox.kind == SandboxKind.SYNTHETIC) {
+            worker.inside(durationNs, done);
+        } else {
+            worker.cpu()
+                    .spend(
+                            sandbox.id,
+                            true,
+                            durationNs,
+                            world.script.startComputing(random),
+                            () -> !sandbox.gone,
+                            done);
+        }
     }
 
     /** All that is there, also what is being stopped, fits. */
@@ -118,13 +143,34 @@ final class SimulatedSandboxes extends WorkerSandboxes {
         if (run.mayWrite()) {
             writeLater(sandbox, run);
         }
-        endAfter(
-                run.number > 0
-                        ? world.script.bookedRunNs(random, timeoutNs)
-                        : world.script.runNs(random, timeoutNs),
-                sandbox,
-                run,
-                () -> world.script.fails(random) ? RunEnd.FAILED : RunEnd.COMPLETED);
+        final Habit habit =
+                worker.cpu() == null
+                        ? null
+                        : world.habits.of(functionNames.get(sandbox.functionId));
+        final long durationNs = runNs(habit, run, timeoutNs);
+        final Supplier<RunEnd> how =
+                () -> world.script.fails(random) ? RunEnd.FAILED : RunEnd.COMPLETED;
+        if (habit == null || durationNs == RunScript.ENDLESS) {
+            endAfter(durationNs, sandbox, run, how);
+        } else {
+            worker.cpu()
+                    .spend(
+                            sandbox.id,
+                            false,
+                            durationNs,
+                            habit.computing(),
+                            () -> sandbox.slots[run.slot] == run,
+                            () -> end(sandbox, run, how.get()));
+        }
+    }
+
+    private long runNs(final Habit habit, final SandboxRun run, final long timeoutNs) {
+        if (habit != null && habit.runNs() > 0) {
+            return world.script.usualRunNs(random, habit.runNs(), timeoutNs);
+        }
+        return run.number > 0
+                ? world.script.bookedRunNs(random, timeoutNs)
+                : world.script.runNs(random, timeoutNs);
     }
 
     private void writeLater(final Sandbox sandbox, final SandboxRun run) {
@@ -181,16 +227,16 @@ final class SimulatedSandboxes extends WorkerSandboxes {
             return;
         }
         final RunEnd end = how.get();
-        worker.inside(
-                durationNs,
-                () -> {
-                    if (sandbox.slots[run.slot] == run) {
-                        sandbox.slots[run.slot] = null;
-                        worker.runEnded(run, end);
-                        if (!run.interrupted && endsAsAWhole(sandbox)) {
-                            killIfUnwanted(sandbox);
-                        }
-                    }
-                });
+        worker.inside(durationNs, () -> end(sandbox, run, end));
+    }
+
+    private void end(final Sandbox sandbox, final SandboxRun run, final RunEnd end) {
+        if (sandbox.slots[run.slot] == run) {
+            sandbox.slots[run.slot] = null;
+            worker.runEnded(run, end);
+            if (!run.interrupted && endsAsAWhole(sandbox)) {
+                killIfUnwanted(sandbox);
+            }
+        }
     }
 }

@@ -28,6 +28,9 @@ final class SimulatedSession {
         boolean isResponsive();
 
         String name();
+
+        /** The newest version of the schemas that it announces. */
+        int schemaVersion();
     }
 
     final long id;

@@ -31,6 +31,8 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
     private PlacementVerifier verifier;
     private WorkerProtocol protocol;
     private SimulatedSandboxes sandboxes;
+    private SimulatedCpu cpu;
+    private SimulatedMeter meter;
     private HistoryFeed history;
     private Workload.Shape shape;
     private boolean retired;
@@ -113,6 +115,22 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
         return sandboxes;
     }
 
+    /** The CPUs of this life; null in a simulation without CPUs. */
+    SimulatedCpu cpu() {
+        return cpu;
+    }
+
+    /** Null if this life reports no load. */
+    SimulatedMeter meter() {
+        return meter;
+    }
+
+    /** Gives this life CPUs, and a meter if it is to report their load. */
+    void installCpus(final SimulationRandom ofCpus, final boolean isMetered) {
+        cpu = new SimulatedCpu(time, this, ofCpus);
+        meter = isMetered ? new SimulatedMeter(this, cpu, ofCpus) : null;
+    }
+
     /** A graceful stop; the process ends when it is done and begins again later. */
     void drain() {
         trace.add(name(), () -> "drains");
@@ -147,6 +165,13 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
                         verifier,
                         entropy::nextLong,
                         new WorkerRecorder(history, name()));
+        schemaVersion = world.schemaVersion(this);
+        cpu = null;
+        meter = null;
+        if (world.settings.cpus()) {
+            final SimulationRandom ofCpus = world.random(name() + " cpus " + life());
+            installCpus(ofCpus, schemaVersion > 2 && ofCpus.perMille(900));
+        }
     }
 
     @Override
@@ -200,6 +225,7 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
     // ---- what callers say
 
     void onCaller(final byte[] message, final long replyTo) {
+        checkReadable(message);
 
         protocol.onCallerMessage(
                 localNowNs(), replyTo, new UnsafeBuffer(message), 0, message.length);
@@ -250,7 +276,11 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
     @Override
     public boolean sendToBalancer(final DirectBuffer message, final int length) {
         world.checker.onSaid(this, message);
-        return session() != null && cluster.send(session(), message, length);
+        final boolean isSent = session() != null && cluster.send(session(), message, length);
+        if (isSent) {
+            world.checker.onSent(this, message);
+        }
+        return isSent;
     }
 
     /** Without it no client gets a booking, and nothing is in the log. */

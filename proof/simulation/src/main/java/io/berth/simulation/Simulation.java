@@ -91,6 +91,10 @@ public final class Simulation {
                 () -> world.checker.missing() == null,
                 world.time.nowNs() + QUIET_NS,
                 "what is provisioned");
+        until(
+                () -> world.checker.loadError() == null,
+                world.time.nowNs() + QUIET_NS / 4,
+                "the load to be right");
         world.checker.calls().checkNoneOverdue();
         if (!world.checker.wasRestored()) {
             world.checker.calls().checkAgainstLog();
@@ -205,6 +209,7 @@ public final class Simulation {
         }
         final StringBuilder text = new StringBuilder(": held ").append(state.held().values());
         text.append(", missing ").append(world.checker.missing());
+        text.append(", load ").append(world.checker.loadError());
         text.append(", open ").append(state.open().values()).append(", calls");
         for (final SimulatedClient client : world.clients) {
             text.append(' ').append(client.name()).append(' ').append(client.openCalls());
@@ -231,7 +236,8 @@ public final class Simulation {
                 world.heart.loadsAmidReports(),
                 world.counts.toMap(),
                 world.coverage.bookings(),
-                world.coverage.commands());
+                world.coverage.commands(),
+                world.coverage.load());
     }
 
     /** With this much time for acts the run goes the same way up to now. */

@@ -64,6 +64,8 @@ public record SimulationHistory(
         map.put("sharing", settings.sharing());
         map.put("transfers", settings.transfers());
         map.put("versions", settings.versions());
+        map.put("cpus", settings.cpus());
+        map.put("upgrade", settings.upgrade());
         map.put("walkEvery", settings.walkEvery());
         map.put("acts", settings.acts().byStream());
         return map;
@@ -93,6 +95,8 @@ public record SimulationHistory(
                         fields.option("sharing"),
                         fields.option("transfers"),
                         fields.option("versions"),
+                        fields.option("cpus"),
+                        fields.option("upgrade"),
                         ActSelection.ofStreams(fields.acts()));
         fields.truth("wire"); // says nothing any more: every run encodes its messages
         return new SimulationHistory(

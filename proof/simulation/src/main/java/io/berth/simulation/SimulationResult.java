@@ -17,6 +17,7 @@ import java.util.Map;
  * @param loadsAmidReports loads of a snapshot that was taken between the chunks of a report.
  * @param faults how often each kind happened.
  * @param commands how often each command of operators is in the log.
+ * @param load how often the rules of load did something.
  */
 public record SimulationResult(
         long seed,
@@ -35,4 +36,5 @@ public record SimulationResult(
         long loadsAmidReports,
         Map<FaultKind, Long> faults,
         BookingCounts bookings,
-        Map<String, Long> commands) {}
+        Map<String, Long> commands,
+        Map<LoadEvent, Long> load) {}

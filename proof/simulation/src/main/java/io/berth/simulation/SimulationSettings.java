@@ -21,6 +21,8 @@ package io.berth.simulation;
  * @param sharing whether operators give functions several slots a sandbox.
  * @param transfers whether payloads and results go in chunks, too.
  * @param versions whether versions are published and called, also by aliases.
+ * @param cpus whether workers have CPUs, and report their load.
+ * @param upgrade whether the cell begins at feature level 2, and is raised to 3 later.
  * @param acts which acts of the plan are performed.
  */
 public record SimulationSettings(
@@ -41,6 +43,8 @@ public record SimulationSettings(
         boolean sharing,
         boolean transfers,
         boolean versions,
+        boolean cpus,
+        boolean upgrade,
         ActSelection acts) {
     private static final int WALK_EVERY = 16;
 
@@ -50,6 +54,7 @@ public record SimulationSettings(
     /**
      * Faults on, four clients, four workers; in every other eight seeds clients book, in every
      * other 32 sandboxes are shared, in every other 64 there are transfers, in 128 of 512 versions.
+     * In two of three seeds workers have CPUs, and one in seven begins at feature level 2.
      */
     public static SimulationSettings withSeed(final long seed) {
         final Mix mix = Mix.of(seed);
@@ -67,12 +72,19 @@ public record SimulationSettings(
                             copy.sharing = (seed & 32) != 0 && !scarce;
                             copy.transfers = (seed & 64) != 0 && !scarce;
                             copy.versions = (seed & 384) == 128 && !scarce;
+                            copy.cpus = seed % 3 != 0;
+                            copy.upgrade = seed % 7 == 5;
                         });
     }
 
     /** In every other 2,048 seeds callers that book are steady: bookings then have many runs. */
     boolean hasSteadyCallers() {
         return bookings && (seed & 2_048) != 0;
+    }
+
+    /** In half of the seeds with CPUs and all commands, callers want more CPU than there is. */
+    boolean isSaturated() {
+        return cpus && mix == Mix.FULL && seed % 3 == 1;
     }
 
     /** The same with another number of entries. */
@@ -153,6 +165,20 @@ public record SimulationSettings(
         return copy().with(copy -> copy.versions = wanted);
     }
 
+    /** The same, where workers have CPUs or do not, and at the newest feature level throughout. */
+    public SimulationSettings withCpus(final boolean wanted) {
+        return copy().with(
+                        copy -> {
+                            copy.cpus = wanted;
+                            copy.upgrade = false;
+                        });
+    }
+
+    /** The same, beginning at feature level 2. */
+    public SimulationSettings withUpgrade() {
+        return copy().with(copy -> copy.upgrade = true);
+    }
+
     /** The same with only these acts. */
     public SimulationSettings withActs(final ActSelection selected) {
         return copy().with(copy -> copy.acts = selected);
@@ -187,6 +213,8 @@ public record SimulationSettings(
         copy.sharing = sharing;
         copy.transfers = transfers;
         copy.versions = versions;
+        copy.cpus = cpus;
+        copy.upgrade = upgrade;
         copy.acts = acts;
         return copy;
     }
@@ -210,6 +238,8 @@ public record SimulationSettings(
         private boolean sharing;
         private boolean transfers;
         private boolean versions;
+        private boolean cpus;
+        private boolean upgrade;
         private ActSelection acts = ActSelection.ALL;
 
         private SimulationSettings with(final java.util.function.Consumer<Copy> change) {
@@ -232,6 +262,8 @@ public record SimulationSettings(
                     sharing,
                     transfers,
                     versions,
+                    cpus,
+                    upgrade,
                     acts);
         }
     }

@@ -16,10 +16,12 @@ public record StateView(
         Map<Long, LiveSandbox> sandboxes,
         Map<Long, LiveWorker> workers,
         Map<String, LiveTenant> tenants,
+        LiveLoad load,
         boolean isAtRest,
         String unserved) {
     public static final StateView EMPTY =
-            new StateView(0, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), true, null);
+            new StateView(
+                    0, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), LiveLoad.NONE, true, null);
 
     /** Slots held in sandboxes of the function. */
     int inFlight(final long functionId) {

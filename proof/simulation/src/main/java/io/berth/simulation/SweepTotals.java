@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param simulatedNs simulated time.
  * @param faults how often each kind happened.
  * @param commands how often each command of operators is in the log.
+ * @param load how often the rules of load did something.
  */
 public record SweepTotals(
         long clean,
@@ -36,7 +37,8 @@ public record SweepTotals(
         long simulatedNs,
         Map<FaultKind, Long> faults,
         BookingCounts bookings,
-        Map<String, Long> commands) {
+        Map<String, Long> commands,
+        Map<LoadEvent, Long> load) {
     static final SweepTotals NONE =
             new SweepTotals(
                     0,
@@ -54,6 +56,7 @@ public record SweepTotals(
                     0,
                     new EnumMap<>(FaultKind.class),
                     BookingCounts.NONE,
+                    Map.of(),
                     Map.of());
 
     /** Seeds that were run. */
@@ -68,6 +71,8 @@ public record SweepTotals(
         }
         final Map<String, Long> allCommands = new TreeMap<>(commands);
         one.commands().forEach((name, count) -> allCommands.merge(name, count, Long::sum));
+        final Map<LoadEvent, Long> allLoad = new TreeMap<>(load);
+        one.load().forEach((event, count) -> allLoad.merge(event, count, Long::sum));
         return new SweepTotals(
                 clean + 1,
                 failed,
@@ -84,7 +89,8 @@ public record SweepTotals(
                 simulatedNs + one.durationNs(),
                 sum,
                 bookings.plus(one.bookings()),
-                allCommands);
+                allCommands,
+                allLoad);
     }
 
     SweepTotals plusFailure() {
@@ -104,6 +110,7 @@ public record SweepTotals(
                 simulatedNs,
                 faults,
                 bookings,
-                commands);
+                commands,
+                load);
     }
 }

@@ -103,11 +103,19 @@ public final class Wire {
      */
     public byte[] encode(
             final long sessionId, final long ofTerm, final long number, final Call message) {
+        return encode(sessionId, PeerVersionDecoder.SCHEMA_VERSION, ofTerm, number, message);
+    }
+
+    /** The same for a peer that has announced this version of the schemas. */
+    byte[] encode(
+            final long sessionId,
+            final int version,
+            final long ofTerm,
+            final long number,
+            final Call message) {
         begin(ofTerm);
-        publisher.onPeerVersion(sessionId, PeerVersionDecoder.SCHEMA_VERSION);
-        final boolean isLease = message.has("leaseNs");
-        (isLease ? message.with("leaseNs", tampering.leaseNs(message.number("leaseNs"))) : message)
-                .applyTo(publisher);
+        publisher.onPeerVersion(sessionId, version);
+        asTold(message, version).applyTo(publisher);
         final byte[] encoded = egress.messages.get(sessionId);
         if (encoded == null || events.problem != null) {
             throw new CheckFailure("not encoded: " + message + ", " + events.problem);
@@ -122,6 +130,17 @@ public final class Wire {
                             + message);
         }
         return encoded;
+    }
+
+    private Call asTold(final Call message, final int version) {
+        // A client of release 0.2 does at any higher level what today's client does at level 2.
+        final Call told =
+                version == 2 && message.name().equals("clientWelcome")
+                        ? message.with("featureLevel", 2)
+                        : message;
+        return told.has("leaseNs")
+                ? told.with("leaseNs", tampering.leaseNs(told.number("leaseNs")))
+                : told;
     }
 
     /** By session, what the leader makes of something that names no session. */

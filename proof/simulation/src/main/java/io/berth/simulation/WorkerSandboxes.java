@@ -1,6 +1,7 @@
 package io.berth.simulation;
 
 import io.berth.schemas.payload.RunDecoder;
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.wire.BookingMark;
 import io.berth.worker.protocol.RunInput;
@@ -24,6 +25,8 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
         public final long id;
         final long functionId;
         final int memoryMb;
+
+        SandboxKind kind;
 
         /** It can run something. */
         public boolean ready;
@@ -87,6 +90,7 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
                         command.functionId(),
                         (int) command.memoryMb(),
                         command.sandboxSlots());
+        sandbox.kind = command.kind();
         if (sandboxes.put(sandboxId, sandbox) != null) {
             throw new CheckFailure(worker.name() + " starts sandbox " + sandboxId + " twice");
         }

@@ -104,6 +104,30 @@ class Workload {
                 labels);
     }
 
+    /** Most functions get a kind of sandbox whose start needs a CPU. */
+    FunctionSettings withAnyKind(final FunctionSettings f) {
+        return random.perMille(200)
+                ? f
+                : as(random.perMille(800) ? SandboxKind.PROCESS : SandboxKind.HANDLER, f);
+    }
+
+    static FunctionSettings as(final SandboxKind kind, final FunctionSettings f) {
+        return new FunctionSettings(
+                f.tenant(),
+                f.name(),
+                kind,
+                kind == SandboxKind.PROCESS ? "0".repeat(64) : "f.jar#F",
+                f.timeoutNs(),
+                f.keepAliveNs(),
+                f.expectedStartUpNs(),
+                f.memoryMb(),
+                f.reservedConcurrency(),
+                f.maxQueued(),
+                f.provisionedConcurrency(),
+                f.scaleUpSize(),
+                f.labels());
+    }
+
     /** What one life of this worker has. */
     Shape worker(final int number) {
         return new Shape((int) random.between(400, 1_600), (int) random.between(2, 8), "");

@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.schemas.protocol.PeerVersionDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +23,9 @@ final class World {
 
     final SimulatedHistory history;
     final Checker checker;
-    final FunctionCatalog functions = new FunctionCatalog();
-    final Workload workload;
+    final FunctionCatalog functions;
+    final FunctionHabits habits;
+    Workload workload;
     final SimulatedOperator operator;
     RunScript script;
     final List<SimulatedClient> clients = new ArrayList<>();
@@ -42,12 +44,17 @@ final class World {
     World(final SimulationSettings settings, final Tampering tampering) {
         this.settings = settings;
         this.tampering = tampering;
+        functions = new FunctionCatalog(settings.isSaturated());
         trace = new RecentLines(time, settings.traceLines());
         heart = new ReplicatedHeart(settings, trace, tampering);
         wire = new Wire(random("keys")::nextLong, settings.workers(), tampering);
         cluster = new SimulatedCluster(this);
         payloads = new PayloadNetwork(this);
-        workload = settings.mix().workload(random("workload"));
+        habits = new FunctionHabits(this);
+        workload =
+                settings.isSaturated()
+                        ? new SaturatedWorkload(random("workload"))
+                        : settings.mix().workload(random("workload"));
         script = settings.mix().script(random("script"), settings.workers(), functions);
         history = new SimulatedHistory(time);
         checker = new Checker(this);
@@ -66,6 +73,17 @@ final class World {
     /** A generator for one thing, that depends on nothing but the seed and its name. */
     SimulationRandom random(final String stream) {
         return SimulationRandom.of(settings.seed(), stream, 0);
+    }
+
+    /** In seeds with CPUs, one client or worker in five is of release 0.2 for its first lives. */
+    int schemaVersion(final SimulatedProcess process) {
+        final SimulationRandom release = random(process.name() + " release");
+        final boolean isOld =
+                settings.cpus() && release.below(5) == 0 && process.life() <= release.below(3);
+        if (isOld) {
+            counts.add(FaultKind.OLD_PEERS);
+        }
+        return isOld ? 2 : PeerVersionDecoder.SCHEMA_VERSION;
     }
 
     /** The tenant that owns a function of the catalog. */

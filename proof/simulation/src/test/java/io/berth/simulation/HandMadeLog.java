@@ -133,6 +133,7 @@ final class HandMadeLog {
                         new LinkedHashMap<>(sandboxes),
                         new LinkedHashMap<>(workers),
                         Map.of(),
+                        LiveLoad.NONE,
                         true,
                         null);
         final List<Call> said = outputs.take();

@@ -79,6 +79,7 @@ public final class MutantHistory implements UnaryOperator<String> {
                 SimulationSettings.withSeed(Long.parseLong(fields[1]))
                         .withEntries(Integer.parseInt(fields[2]))
                         .withSharing(false)
+                        .withCpus(false)
                         .withTransfers(false)
                         .withTraceLines(traceLines);
         try {

@@ -12,6 +12,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -26,26 +27,20 @@ final class Scenario {
     private final List<List<Call>> log = new ArrayList<>();
     private final List<Call> outputs = new ArrayList<>();
 
-    private Scenario(
-            final int clients,
-            final int workers,
-            final boolean bookings,
-            final boolean transfers,
+    /**
+     * @param prepare changes the world before any process starts.
+     */
+    Scenario(
+            final SimulationSettings settings,
+            final Consumer<World> prepare,
             final long runNs,
             final Tampering tampering) {
-        simulation =
-                new Simulation(
-                        SimulationSettings.withSeed(Long.getLong("berth.seed", 7))
-                                .withProcesses(clients, workers)
-                                .withMix(Mix.PLAIN)
-                                .withBookings(bookings)
-                                .withTransfers(transfers)
-                                .withoutFaults(),
-                        tampering);
+        simulation = new Simulation(settings, tampering);
         world = simulation.world();
-        if (bookings) {
+        if (settings.bookings()) {
             world.clients.forEach(SimulatedClient::makePlain);
         }
+        prepare.accept(world);
         runsTake(runNs);
         world.heart.observe(
                 (entry, said, state) -> {
@@ -58,24 +53,40 @@ final class Scenario {
         simulation.pass(SECOND);
     }
 
+    /** So many processes, and nothing that goes wrong by itself. */
+    static SimulationSettings quiet(final int clients, final int workers) {
+        return SimulationSettings.withSeed(Long.getLong("berth.seed", 7))
+                .withProcesses(clients, workers)
+                .withMix(Mix.PLAIN)
+                .withCpus(false)
+                .withBookings(false)
+                .withTransfers(false)
+                .withoutFaults();
+    }
+
     /** One client and this many workers; a run lasts this long. */
     static Scenario with(final int workers, final long runNs) {
         return with(workers, runNs, Tampering.NONE);
     }
 
     static Scenario with(final int workers, final long runNs, final Tampering tampering) {
-        return new Scenario(1, workers, false, false, runNs, tampering);
+        return new Scenario(quiet(1, workers), world -> {}, runNs, tampering);
     }
 
     /** Clients that book. */
     static Scenario booking(
             final int clients, final int workers, final long runNs, final Tampering tampering) {
-        return new Scenario(clients, workers, true, false, runNs, tampering);
+        return new Scenario(
+                quiet(clients, workers).withBookings(true), world -> {}, runNs, tampering);
     }
 
     /** Two clients that book, one worker, and payloads of any length. */
     static Scenario transferring(final Tampering tampering) {
-        return new Scenario(2, 1, true, true, 10 * MS, tampering);
+        return new Scenario(
+                quiet(2, 1).withBookings(true).withTransfers(true),
+                world -> {},
+                10 * MS,
+                tampering);
     }
 
     /** Runs that begin from now on last this long. */
@@ -260,6 +271,16 @@ final class Scenario {
         @Override
         long bookedRunNs(final SimulationRandom random, final long timeoutNs) {
             return runNs;
+        }
+
+        @Override
+        int startComputing(final SimulationRandom random) {
+            return 1_000;
+        }
+
+        @Override
+        long usualRunNs(final SimulationRandom random, final long usualNs, final long timeoutNs) {
+            return usualNs;
         }
 
         @Override

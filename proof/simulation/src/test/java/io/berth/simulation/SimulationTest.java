@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class SimulationTest {
         // Another function wanted room while what had died still counted as provisioned.
         final SimulationSettings settings =
                 SimulationSettings.withSeed(10_291)
+                        .withCpus(false)
                         .withSharing(false)
                         .withTransfers(false)
                         .withEntries(3_000);
@@ -65,7 +67,8 @@ class SimulationTest {
                         .withBookings(true)
                         .withSharing(false)
                         .withTransfers(false)
-                        .withVersions(false);
+                        .withVersions(false)
+                        .withCpus(false);
         assertTrue(new Simulation(settings).run().entries() >= settings.entries(), what);
     }
 
@@ -134,7 +137,7 @@ class SimulationTest {
         "200231, a late call comes back from the last sandbox of a function whose starts fail"
     })
     void shouldBeFollowedByTheTwinWhereSandboxesAreShared(final long seed, final String what) {
-        final SimulationSettings settings = SimulationSettings.withSeed(seed);
+        final SimulationSettings settings = SimulationSettings.withSeed(seed).withCpus(false);
         assertTrue(new Simulation(settings).run().entries() >= settings.entries(), what);
     }
 
@@ -146,6 +149,40 @@ class SimulationTest {
                 new Simulation(SimulationSettings.withSeed(seed).withEntries(ENTRIES)).run();
 
         assertTrue(result.commands().get("changeFunction") > 0, result.toString());
+    }
+
+    /** In these seeds callers want more CPU than there is; the second begins at level 2. */
+    @Test
+    void shouldKeepEveryPromiseWhereCpusAreShort() {
+        SweepTotals totals = SweepTotals.NONE;
+        for (final long seed : new long[] {16, 40}) {
+            totals =
+                    totals.plus(
+                            new Simulation(SimulationSettings.withSeed(seed).withEntries(ENTRIES))
+                                    .run());
+        }
+        assertTrue(
+                totals.load()
+                        .keySet()
+                        .containsAll(
+                                List.of(
+                                        LoadEvent.HOLDS,
+                                        LoadEvent.WARM_BY_LOAD,
+                                        LoadEvent.START_SLOT_WAITS,
+                                        LoadEvent.LEVEL_RAISES)),
+                totals.load().toString());
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @CsvSource({
+        "1594, 1500, a booking is revoked while its worker is away and its sandbox then retires",
+        "2149, 400, a recalled booking is refused by a worker that does not know its sandbox"
+    })
+    void shouldBeFollowedByTheTwinWhereWorkersHaveCpus(
+            final long seed, final int entries, final String what) {
+        final SimulationSettings settings =
+                SimulationSettings.withSeed(seed).withBookings(true).withEntries(entries);
+        assertTrue(new Simulation(settings).run().entries() >= entries, what);
     }
 
     @Test

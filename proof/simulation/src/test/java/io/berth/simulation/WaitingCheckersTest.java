@@ -221,6 +221,7 @@ class WaitingCheckersTest {
                         new LinkedHashMap<>(sandboxes),
                         Map.of(7L, WORKER),
                         Map.of(),
+                        LiveLoad.NONE,
                         true,
                         null);
         final Step step = new Step(new ArrayList<>(commands.take()), said, state, after);

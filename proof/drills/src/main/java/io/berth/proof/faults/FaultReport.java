@@ -1,6 +1,7 @@
 package io.berth.proof.faults;
 
 import io.berth.simulation.FaultKind;
+import io.berth.simulation.LoadEvent;
 import io.berth.simulation.SweepTotals;
 import io.berth.wire.Drafts;
 import java.io.PrintStream;
@@ -82,6 +83,10 @@ public final class FaultReport {
                 totals.loads(),
                 totals.loadsAmidWork(),
                 totals.loadsAmidReports());
+        out.println("load");
+        for (final LoadEvent event : LoadEvent.values()) {
+            out.println(text("  %,11d %s", totals.load().getOrDefault(event, 0L), event.text()));
+        }
         out.println("faults");
         for (final FaultKind kind : FaultKind.values()) {
             final long count = totals.faults().getOrDefault(kind, 0L);
@@ -145,6 +150,11 @@ public final class FaultReport {
         }
         map.put("faults", faults);
         map.put("bookings", Drafts.values(totals.bookings()));
+        final Map<String, Object> load = new LinkedHashMap<>();
+        for (final LoadEvent event : LoadEvent.values()) {
+            load.put(event.name(), totals.load().getOrDefault(event, 0L));
+        }
+        map.put("load", load);
         map.put("commands", totals.commands());
         map.put("leftOut", never());
         map.put("failures", failures.stream().map(Drafts::values).toList());

@@ -5,6 +5,7 @@ import io.berth.simulation.Call;
 import io.berth.simulation.CheckFailure;
 import io.berth.simulation.LiveSandbox;
 import io.berth.simulation.LiveTenant;
+import io.berth.simulation.LoadEvent;
 import io.berth.simulation.StateView;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
@@ -13,7 +14,6 @@ import io.berth.simulation.twin.NaiveRecords.Request;
 import io.berth.simulation.twin.NaiveState.Limit;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Whether a new invocation was rejected with reason, or may wait. */
 final class Admission {
@@ -26,7 +26,7 @@ final class Admission {
     private final NaiveCell cell;
     private StateView before;
     private StateView after;
-    private boolean isRoomWanted;
+    private Function refusedForRoom;
 
     Admission(final NaiveCell cell) {
         this.cell = cell;
@@ -35,12 +35,14 @@ final class Admission {
     void begin(final StateView stateBefore, final StateView stateAfter) {
         before = stateBefore;
         after = stateAfter;
-        isRoomWanted = false;
+        refusedForRoom = null;
     }
 
-    /** Whether it was rejected for want of room, which is then made for the next. */
-    boolean isRoomWanted() {
-        return isRoomWanted;
+    /**
+     * Its function if it was rejected for want of room, which is then made for the next; else null.
+     */
+    Function refusedForRoom() {
+        return refusedForRoom;
     }
 
     void admit(
@@ -69,6 +71,12 @@ final class Admission {
         checkThat(cell.open.size() < cell.settings.maxInvocations(), "too many are open", answer);
         if (answer.name().equals("waiting")) {
             checkWaits(invocation, mayWait, answer, said);
+            if (cell.lacksOnlyStartSlot(function)
+                    && cell.isBelowLimits(function)
+                    && cell.warm(function).isEmpty()
+                    && !isStartable(function)) {
+                cell.count.accept(LoadEvent.START_SLOT_WAITS);
+            }
             if (!mayWait && isOnlyBooked(function, said)) {
                 invocation.brieflyUntilNs = cell.nowNs + BRIEFLY_NS;
             }
@@ -110,7 +118,9 @@ final class Admission {
         final boolean isPlaced =
                 said.stream().anyMatch(m -> m.name().equals("placed") && isAbout(m, invocation));
         checkThat(
-                isPlaced || !isWarm(function, said), "waits though a warm sandbox is free", answer);
+                isPlaced || after.load().isHeld(function.id) || !isWarm(function, said),
+                "waits though a warm sandbox is free",
+                answer);
         checkThat(
                 cell.queued(function.tenant) < function.tenant.maxQueued,
                 "queue of tenant is over-full",
@@ -126,12 +136,12 @@ final class Admission {
     private boolean isWithinLimits(final Invocation invocation) {
         final Function function = invocation.function;
         final long ending =
-                bookings(function).filter(one -> one.isToEnd() || mayBeEnded(one)).count();
+                cell.bookings(function).filter(one -> one.isToEnd() || mayBeEnded(one)).count();
         return cell.isBelowLimits(function)
                 && (invocation.holdsCalls
                         ? function.queued() < cell.grantable(function) + ending
                         : function.queued() < cell.grantable(function)
-                                || bookings(function).findAny().isPresent());
+                                || cell.bookings(function).findAny().isPresent());
     }
 
     private boolean isSurelyWithinLimits(final Invocation invocation) {
@@ -139,24 +149,15 @@ final class Admission {
         return invocation.holdsCalls
                 ? function.queued()
                         < cell.grantable(function)
-                                + bookings(function).filter(Invocation::isToEnd).count()
-                : bookings(function).findAny().isPresent();
+                                + cell.bookings(function).filter(Invocation::isToEnd).count()
+                : cell.bookings(function).findAny().isPresent();
     }
 
     /** The real one may have revoked it in this entry, before the request came. */
     private boolean mayBeEnded(final Invocation booking) {
         return booking.isChosen
                 && (!booking.box.worker.isConnected()
-                        || cell.said.stream()
-                                .anyMatch(
-                                        one ->
-                                                one.name().equals("revokeToken")
-                                                        && one.number("token") == booking.token));
-    }
-
-    private Stream<Invocation> bookings(final Function function) {
-        return cell.open.values().stream()
-                .filter(one -> one.function == function && one.isBooking());
+                        || cell.says("revokeToken", "token", booking.token));
     }
 
     /** A request that may book recalls no booking of its own client and function. */
@@ -315,14 +316,14 @@ final class Admission {
                             "there is a worker with the labels",
                             answer);
             case "TOO_MANY_SANDBOXES" -> {
-                isRoomWanted = true;
+                refusedForRoom = function;
                 checkLimit(
                         answer,
                         new Limit(reason, 0, cell.boxes.size(), cell.settings.maxSandboxes()),
                         RETRY_NS);
             }
             case "NO_CAPACITY" -> {
-                isRoomWanted = true;
+                refusedForRoom = function;
                 checkThat(!cell.lacksOnlyStartSlot(function), "only a start slot lacks", answer);
                 checkThat(
                         isLeavingRoom(function) || !isStartable(function),
@@ -337,7 +338,8 @@ final class Admission {
     private boolean isStartable(final Function function) {
         return cell.workers.values().stream()
                 .filter(w -> cell.fits(w, function))
-                .anyMatch(w -> !cell.isSuspect(w) || !cell.mayMakeRoomOnHealthy(function));
+                .anyMatch(
+                        w -> !cell.isSuspect(w, function) || !cell.mayMakeRoomOnHealthy(function));
     }
 
     private void checkLimit(final Call answer, final Limit limit, final long retryAfterNs) {

@@ -11,6 +11,7 @@ import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.simulation.Call;
 import io.berth.simulation.CheckFailure;
+import io.berth.simulation.ReportedLoad;
 import io.berth.simulation.twin.NaiveRecords.Client;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
@@ -29,10 +30,12 @@ final class EntryReader {
 
     private final NaiveCell cell;
     private final Admission admission;
+    private final MoveFollower moves;
     private final Hellos hellos;
     private long leaseRaisedNs;
 
-    EntryReader(final NaiveCell cell, final Admission admission) {
+    EntryReader(final NaiveCell cell, final Admission admission, final MoveFollower moves) {
+        this.moves = moves;
         this.cell = cell;
         this.admission = admission;
         hellos = new Hellos(cell);
@@ -296,6 +299,7 @@ final class EntryReader {
             invocation.function = cell.functions.get(request.functionId);
             invocation.priority = (int) invoke.number("priority");
             invocation.zone = (int) invoke.number("zone");
+            invocation.mayWait = (flags & MAY_WAIT) != 0;
             invocation.mayBook = (flags & MAY_BOOK) != 0;
             invocation.holdsCalls = (flags & InvokeFlags.HOLDS_CALLS) != 0;
             invocation.deadlineAtNs = cell.nowNs + invoke.number("deadlineNs");
@@ -333,6 +337,7 @@ final class EntryReader {
             }
             case "beginWorkerReport" -> report(worker, entry);
             case "beginBookingUse" -> use(worker, entry);
+            case "workerPulse" -> pulse(worker, command);
             default -> acknowledge(worker);
         }
     }
@@ -356,6 +361,24 @@ final class EntryReader {
         }
         cell.heard(worker);
         return worker;
+    }
+
+    private void pulse(final Worker worker, final Call pulse) {
+        final ReportedLoad load = pulse.argument("load");
+        if (load != null && cell.level >= LoadRules.LEVEL) {
+            // What was due has been commanded before the acknowledgement.
+            final long issued =
+                    cell.said.stream()
+                            .takeWhile(one -> !one.name().equals("workerAck"))
+                            .filter(
+                                    one ->
+                                            one.has("commandNumber")
+                                                    && one.number("workerId") == worker.id)
+                            .mapToLong(one -> one.number("commandNumber"))
+                            .reduce(worker.lastCommandIssued, Math::max);
+            cell.load.report(worker, load, issued - pulse.number("lastCommandApplied"));
+        }
+        acknowledge(worker);
     }
 
     private void acknowledge(final Worker worker) {
@@ -393,7 +416,10 @@ final class EntryReader {
         worker.takesBookings = true;
         for (final Call one : entry) {
             if (one.name().equals("bookingRuns")) {
-                cell.used(worker, one.number("sandboxId"), one.number("token"), one.number("runs"));
+                final Invocation booking = cell.used(worker, one);
+                if (booking != null && one.number("runs") > 0) {
+                    moves.bookingRan(booking);
+                }
             }
         }
     }

@@ -3,6 +3,7 @@ package io.berth.simulation.twin;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.simulation.Call;
 import io.berth.simulation.twin.NaiveRecords.Booking;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Cancelling;
@@ -27,7 +28,6 @@ import java.util.List;
 final class NaiveCell extends NaiveSweeps {
     private static final long MAX_STEP_NS = 1_000_000_000L;
     private static final long LOOK_AGAIN_NS = 60_000_000_000L;
-    private static final int AVERAGE_SHIFT = 3;
 
     /** More do not make a sandbox worth more. */
     private static final long MOST_USES = 2_047;
@@ -181,7 +181,10 @@ final class NaiveCell extends NaiveSweeps {
                 }
                 stop(box);
             }
-            case LOST -> remove(box);
+            case LOST -> {
+                box.heldSlots().forEach(this::free);
+                remove(box);
+            }
             case BUSY -> stop(box);
             default -> lookAtKeepAlive(box);
         }
@@ -385,16 +388,29 @@ final class NaiveCell extends NaiveSweeps {
 
     // ---- what workers say
 
-    /** What ran under a booking: its worker knows it, and ends it from here on. */
-    void used(final Worker worker, final long sandboxId, final long token, final long runs) {
-        final Box box = worker.boxes.get(sandboxId);
+    /**
+     * What ran under a booking: its worker knows it, and ends it from here on.
+     *
+     * @return the booking; null if it is over.
+     */
+    Invocation used(final Worker worker, final Call use) {
+        final Box box = worker.boxes.get(use.number("sandboxId"));
         if (box == null) {
-            return;
+            return null;
         }
+        final long runs = use.number("runs");
         box.uses = Math.min(MOST_USES, box.uses + runs);
-        box.holders()
-                .filter(holder -> holder.token == token && holder.booking == Booking.UNHEARD)
-                .forEach(holder -> holder.booking = Booking.HEARD);
+        ran(box.function, runs, use.number("busyNs") / Math.max(1, runs));
+        for (final Slot slot : box.held.values()) {
+            if (slot.token == use.number("token")
+                    && slot.holder != null
+                    && slot.holder.isBooking()) {
+                slot.holder.booking = Booking.HEARD;
+                slot.isRunning = use.argument("running");
+                return slot.holder;
+            }
+        }
+        return null;
     }
 
     void event(
@@ -439,7 +455,7 @@ final class NaiveCell extends NaiveSweeps {
         }
         if (!box.isStale()) {
             final Function function = box.function;
-            function.averageStartNs += (durationNs - function.averageStartNs) >> AVERAGE_SHIFT;
+            startTook(function, durationNs);
             forgive(function);
         }
         box.worker.failures.clear();
@@ -460,6 +476,9 @@ final class NaiveCell extends NaiveSweeps {
         final Invocation holder = slot.holder;
         switch (kind) {
             case COMPLETED, FAILED, TIMED_OUT, CANCELLED -> {
+                if (kind == WorkerEventKind.COMPLETED || kind == WorkerEventKind.FAILED) {
+                    ran(box.function, 1, durationNs);
+                }
                 free(slot);
                 if (holder != null) {
                     finish(holder, kind.name(), slot.token);
@@ -477,6 +496,8 @@ final class NaiveCell extends NaiveSweeps {
                 noteRecalled(slot);
                 free(slot);
                 if (unknownSandbox) {
+                    toServe.add(null); // what goes with its sandbox serves nobody first
+
                     retire(box); // first: a late holder is told what is left of its function
                     giveBack(holder);
                 } else {
@@ -529,6 +550,7 @@ final class NaiveCell extends NaiveSweeps {
         if (box.isStale() || box.worker.isDraining() && !isToBeReplaced(box)) {
             stop(box);
         } else {
+            load.mayEndStart(box);
             box.state = SandboxState.IDLE;
             box.sinceNs = nowNs;
             box.worth = box.worker.clock + value(box);

@@ -4,6 +4,7 @@ import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxState;
+import io.berth.simulation.CheckFailure;
 import io.berth.simulation.twin.NaiveRecords.Booking;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
@@ -22,6 +23,7 @@ abstract class NaiveFleet extends NaiveState {
     private static final long FIRST_BACKOFF_NS = 100_000_000L;
     private static final long MAX_BACKOFF_NS = 5_000_000_000L;
     private static final long NO_DEADLINE = Long.MAX_VALUE;
+    private static final int AVERAGE_SHIFT = 3;
 
     /** Functions that may run for longer have no bookings by default. */
     private static final long LONGEST_BOOKED_NS = 60_000_000_000L;
@@ -105,6 +107,9 @@ abstract class NaiveFleet extends NaiveState {
     private static void newVersion(final Function function, final FunctionSettings settings) {
         function.version++;
         function.averageStartNs = settings.expectedStartUpNs();
+        function.averageRunNs = -1;
+        function.share = 0;
+        function.soloNs = 0;
         forgive(function);
     }
 
@@ -166,6 +171,11 @@ abstract class NaiveFleet extends NaiveState {
                 && (invocation.client != null && invocation.client.hasSession()
                         ? isRejected(invocation, "NO_CAPACITY")
                         : !after.open().containsKey(invocation.id))) {
+            if (load.isClear && (lacksOnlyStartSlot(function) || function.heldUntilNs != 0)) {
+                throw new CheckFailure(
+                        "rejected after a brief wait, though only CPU or a start slot lacks: "
+                                + invocation.id);
+            }
             reject(invocation, "NO_CAPACITY");
         }
     }
@@ -191,6 +201,26 @@ abstract class NaiveFleet extends NaiveState {
             perhaps.add("worker " + box.worker.id + " stop " + box.id);
             command(box.worker, "stop " + box.id);
         }
+    }
+
+    // ---- averages
+
+    /** Runs have ended that took so long each. Of many, only as many count as the average spans. */
+    void ran(final Function function, final long runs, final long durationNs) {
+        final long takenNs = NaiveLoad.within(durationNs, 0, LoadRules.LONGEST_CALL_NS);
+        for (int i = 0; i < Math.min(runs, 1 << AVERAGE_SHIFT); i++) {
+            function.averageRunNs =
+                    function.averageRunNs < 0
+                            ? takenNs
+                            : function.averageRunNs
+                                    + ((takenNs - function.averageRunNs) >> AVERAGE_SHIFT);
+            function.progressNs = nowNs;
+        }
+    }
+
+    void startTook(final Function function, final long durationNs) {
+        function.averageStartNs += (durationNs - function.averageStartNs) >> AVERAGE_SHIFT;
+        function.progressNs = nowNs;
     }
 
     // ---- failed starts
@@ -321,6 +351,7 @@ abstract class NaiveFleet extends NaiveState {
     }
 
     void remove(final Box box) {
+        load.mayEndStart(box);
         gone.add(box.id);
         boxes.remove(box.id);
         box.worker.boxes.remove(box.id);
@@ -341,6 +372,7 @@ abstract class NaiveFleet extends NaiveState {
                 remove(box);
             }
         } else if (!box.is(SandboxState.STOPPING) && !box.is(SandboxState.LOST)) {
+            load.mayEndStart(box);
             box.state = SandboxState.STOPPING;
             command(box.worker, "stop " + box.id);
         }
@@ -395,6 +427,7 @@ abstract class NaiveFleet extends NaiveState {
         box.held.put(number, slot);
         box.token = token;
         slot.holder = invocation;
+        load.granted(slot);
         invocation.isOverdue = false;
         box.sinceNs = nowNs;
 
@@ -408,6 +441,7 @@ abstract class NaiveFleet extends NaiveState {
         boxes.put(box.id, box);
         box.worker.boxes.put(box.id, box);
         box.function.boxes.add(box);
+        load.startBegan(box);
     }
 
     /** A payload in chunks may take two minutes. */

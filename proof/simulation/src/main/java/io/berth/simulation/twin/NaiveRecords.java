@@ -96,6 +96,30 @@ final class NaiveRecords {
         /** What its starts take, as a moving average. */
         long averageStartNs;
 
+        /** The same of its runs; -1 before the first. */
+        long averageRunNs;
+
+        /** Millicores that a call needs. */
+        int share;
+
+        /** The duration of a call that never waits for a CPU; 0 until it is measured. */
+        long soloNs;
+
+        /** Since when its queue has waited for CPU without being empty; 0 if it has not. */
+        long cpuWaitSinceNs;
+
+        /** When a run or start last ended during that wait. */
+        long progressNs;
+
+        /** When the real one must have decided anew to hold its queue; 0 if it is not held. */
+        long heldUntilNs;
+
+        /** The beginning of the last wait whose way out was counted. */
+        long countedWaitNs;
+
+        /** No start moves it before this. */
+        long moveAtNs;
+
         /** Since its last good start, or its newest version. */
         Streak failures = new Streak();
 
@@ -151,6 +175,15 @@ final class NaiveRecords {
         Invocation holder;
 
         boolean isReportedLost;
+
+        /** Millicores that it adds to the calls of its worker. */
+        int charge;
+
+        /** Its worker has last said that runs take most of the booking's time. */
+        boolean isRunning;
+
+        /** It is no part of the demand any more. */
+        boolean isReleased;
 
         Slot(final Box box, final int number, final long token) {
             this.box = box;
@@ -285,6 +318,17 @@ final class NaiveRecords {
         final List<Streak> failures = new ArrayList<>();
 
         long suspectUntilNs;
+
+        /** Millicores by its last report; 0 if it has made none. */
+        int available;
+
+        int cores;
+        int idle;
+        int speed;
+        boolean isFaulty;
+        long bookedDemand;
+        long startDemand;
+
         long lastHeardNs;
         long heardInTerm;
         long graceEndsNs;
@@ -334,6 +378,10 @@ final class NaiveRecords {
                     .filter(box -> box.is(SandboxState.IDLE) && counts.test(box))
                     .mapToInt(box -> box.memoryMb)
                     .sum();
+        }
+
+        int freeMb() {
+            return memoryMb - usedMb();
         }
 
         int usedMb() {
@@ -421,6 +469,8 @@ final class NaiveRecords {
 
         /** Without mayWait, until then what bookings hold may come free. */
         long brieflyUntilNs = Long.MAX_VALUE;
+
+        boolean mayWait;
 
         boolean placed;
         Box box;

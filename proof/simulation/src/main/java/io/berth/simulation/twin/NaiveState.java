@@ -3,9 +3,11 @@ package io.berth.simulation.twin;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.Call;
 import io.berth.simulation.LiveSandbox;
+import io.berth.simulation.LoadEvent;
 import io.berth.simulation.StateView;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Cancelling;
@@ -24,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** What the twin holds, what can be read off it, what it says, and how invocations end. */
@@ -71,11 +74,29 @@ abstract class NaiveState {
     /** The feature level in force. */
     int level;
 
+    final NaiveLoad load = new NaiveLoad(this);
+
+    /** Is told what the rules of load do. */
+    Consumer<LoadEvent> count;
+
+    /** Idle sandboxes that the real one has stopped at some point of this entry. */
+    final List<Box> stoppedIdle = new ArrayList<>();
+
     /** What the real one holds after the entry, which says how far its sweeps have come. */
     StateView after;
 
     /** What the real one said to the entry. */
     List<Call> said;
+
+    /** Whether it has said something of this name with this number in it. */
+    boolean says(final String name, final String parameter, final long number) {
+        return said.stream()
+                .anyMatch(one -> one.name().equals(name) && one.number(parameter) == number);
+    }
+
+    Stream<Invocation> bookings(final Function function) {
+        return open.values().stream().filter(one -> one.function == function && one.isBooking());
+    }
 
     // ---- limits
 
@@ -163,8 +184,9 @@ abstract class NaiveState {
      * @param limit the one that it was for certain, or null.
      * @param rate of the function's starts, or null where that is not known.
      * @param areLabelsCarried by any worker.
+     * @param isHeld whether its function was waiting for CPU.
      */
-    record Late(Limit limit, Limit rate, boolean areLabelsCarried) {}
+    record Late(Limit limit, Limit rate, boolean areLabelsCarried, boolean isHeld) {}
 
     // ---- waiting
 
@@ -195,6 +217,10 @@ abstract class NaiveState {
         final boolean isStanding = isStanding(function);
         if (function.queues.get(invocation.priority).remove(invocation)) {
             function.isStanding = isStanding && function.queued() > 0;
+            if (function.queued() == 0) {
+                function.cpuWaitSinceNs = 0;
+                function.heldUntilNs = 0;
+            }
         }
     }
 
@@ -210,12 +236,13 @@ abstract class NaiveState {
 
     /** Whether the worker could take one more start of the function. */
     boolean fits(final Worker worker, final Function function) {
-        return hasRoom(worker, function) && hasStartSlot(worker);
+        return hasRoom(worker, function) && hasStartSlot(worker, function);
     }
 
     /** Whether the function may run there, whatever is free. */
     boolean mayServe(final Worker worker, final Function function) {
         return worker.isActive()
+                && !isBarred(worker, function)
                 && carriesLabels(worker, function)
                 && (function.perSandbox == 1 || worker.takesBookings);
     }
@@ -227,34 +254,59 @@ abstract class NaiveState {
                 && worker.usedMb() + function.settings.memoryMb() <= worker.memoryMb;
     }
 
-    private boolean hasStartSlot(final Worker worker) {
+    /** A faulty worker is tried only if all are. */
+    boolean isBarred(final Worker worker, final Function function) {
+        return isFaulty(worker, function)
+                && workers.values().stream().anyMatch(w -> w.isActive() && !w.isFaulty);
+    }
+
+    private boolean hasStartSlot(final Worker worker, final Function function) {
+        return isBelowMostStarts(worker, function)
+                && (worker.available == 0
+                        || LoadRules.leavesStartSlot(worker.startDemand, worker.available));
+    }
+
+    boolean isBelowMostStarts(final Worker worker, final Function function) {
         final long starting = count(worker.boxes.values(), SandboxState.STARTING);
-        return starting < (isSuspect(worker) ? 1 : settings.maxStartsPerWorker());
+        return starting < (isSuspect(worker, function) ? 1 : settings.maxStartsPerWorker());
     }
 
     /** The workers that may serve the function and are not suspect. */
     Stream<Worker> healthy(final Function function) {
-        return workers.values().stream().filter(w -> mayServe(w, function) && !isSuspect(w));
+        return workers.values().stream()
+                .filter(w -> mayServe(w, function) && !isSuspect(w, function));
     }
 
     /** Whether a healthy worker takes the start once others have ended there (rule 59). */
     boolean lacksOnlyStartSlot(final Function function) {
-        return level >= 3
-                && healthy(function).anyMatch(w -> hasRoom(w, function) && !hasStartSlot(w));
+        return level >= LoadRules.LEVEL
+                && healthy(function)
+                        .anyMatch(w -> hasRoom(w, function) && !hasStartSlot(w, function));
     }
 
     /** Whether evictions on a healthy worker may make room, or may be doing so already. */
     boolean mayMakeRoomOnHealthy(final Function function) {
-        return level >= 3
+        return level >= LoadRules.LEVEL
                 && (count(boxes.values(), SandboxState.STOPPING) > 0
                         || healthy(function)
                                 .anyMatch(
                                         w ->
                                                 w.idleMb(box -> true) > 0
-                                                        && w.memoryMb
-                                                                        - w.usedMb()
-                                                                        + w.idleMb(box -> true)
+                                                        && w.freeMb() + w.idleMb(box -> true)
                                                                 >= function.settings.memoryMb()));
+    }
+
+    /** Whether a healthy worker will have room for certain, so that suspect ones are spared. */
+    boolean surelyAwaitsHealthy(final Function function) {
+        return lacksOnlyStartSlot(function)
+                || healthy(function).anyMatch(w -> surelyMakesRoom(w, function));
+    }
+
+    /** Whether it could serve until the grants of this entry, which may have taken it. */
+    boolean wasPooled(final Box box) {
+        return isPooled(box)
+                || after.held().values().stream()
+                        .anyMatch(slot -> slot.sandboxId() == box.id && slot.token() > box.token);
     }
 
     /** Whether evictions there make room for certain: nothing that must stay is counted. */
@@ -264,7 +316,7 @@ abstract class NaiveState {
                 count(worker.boxes.values(), SandboxState.STOPPING) > 0
                         || worker.boxes.values().stream()
                                 .anyMatch(box -> box.is(SandboxState.IDLE) && !isPooled(box));
-        final int freeMb = worker.memoryMb - worker.usedMb();
+        final int freeMb = worker.freeMb();
         return idleMb > 0
                 && worker.boxes.size() <= FEW
                 && idleMb + (isPromised ? Math.min(0, freeMb) : freeMb)
@@ -292,8 +344,13 @@ abstract class NaiveState {
         return count;
     }
 
-    boolean isSuspect(final Worker worker) {
-        return worker.suspectUntilNs > nowNs;
+    boolean isSuspect(final Worker worker, final Function function) {
+        return worker.suspectUntilNs > nowNs || isFaulty(worker, function);
+    }
+
+    /** A fault of the host concerns only processes. */
+    private static boolean isFaulty(final Worker worker, final Function function) {
+        return worker.isFaulty && function.settings.kind() == SandboxKind.PROCESS;
     }
 
     // ---- sandboxes
@@ -319,7 +376,9 @@ abstract class NaiveState {
     }
 
     void free(final Slot slot) {
+        load.released(slot);
         slot.box.held.remove(slot.number);
+        load.freed(slot.box.worker);
     }
 
     void forgetIfDone(final Client client) {
@@ -378,7 +437,8 @@ abstract class NaiveState {
                         ? new Limit(
                                 "SCALE_UP_RATE", function.id, size - scaleUp.tokens(nowNs), size)
                         : null,
-                workers.values().stream().anyMatch(w -> !w.isDead() && carriesLabels(w, function)));
+                workers.values().stream().anyMatch(w -> !w.isDead() && carriesLabels(w, function)),
+                function.heldUntilNs != 0);
     }
 
     void reject(final Invocation invocation, final String reason) {

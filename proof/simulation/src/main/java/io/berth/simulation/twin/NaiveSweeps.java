@@ -89,7 +89,7 @@ abstract class NaiveSweeps extends NaiveFleet {
             case DEATH -> bury(box);
             case END -> {
                 box.heldSlots().forEach(this::lose);
-                box.held.clear();
+                box.heldSlots().forEach(this::free);
                 bury(box);
             }
             case REPORT -> judge(box);
@@ -108,6 +108,7 @@ abstract class NaiveSweeps extends NaiveFleet {
 
     /** Its holder is told; the slot stays held. */
     void lose(final Slot slot) {
+        load.released(slot);
         final Invocation holder = slot.holder;
         slot.holder = null;
         if (holder != null) {

@@ -102,6 +102,14 @@ final class RecallFollower {
         }
     }
 
+    /** A booking that was revoked while its worker was away is first heard of by a repeat. */
+    void followRepeatedRevoke(final Call revoke) {
+        final Invocation booking = holderOf(revoke.number("token"));
+        if (booking != null && booking.isChosen) {
+            booking.revoking = true;
+        }
+    }
+
     private Invocation holderOf(final long token) {
         for (final Invocation one : cell.open.values()) {
             if (one.placed && one.token == token) {

@@ -1,6 +1,7 @@
 package io.berth.simulation.twin;
 
 import io.berth.schemas.protocol.KeepAlivePolicy;
+import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.Call;
 import io.berth.simulation.CheckFailure;
@@ -8,6 +9,7 @@ import io.berth.simulation.HeldSlot;
 import io.berth.simulation.LiveSandbox;
 import io.berth.simulation.LiveTenant;
 import io.berth.simulation.LiveWorker;
+import io.berth.simulation.LoadEvent;
 import io.berth.simulation.OpenInvocation;
 import io.berth.simulation.StateView;
 import io.berth.simulation.twin.NaiveRecords.Box;
@@ -20,10 +22,7 @@ import io.berth.simulation.twin.NaiveState.Late;
 import io.berth.simulation.twin.NaiveState.Limit;
 import io.berth.wire.BookingMark;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -32,9 +31,6 @@ import java.util.function.BooleanSupplier;
  * were legal, then compares answers, commands, slots and invocations.
  */
 final class Reconciler {
-    /** Of the real one's integers. */
-    private static final double WORTH_TOLERANCE = 1e-3;
-
     private static final long LONGEST_BOOKING_NS = 30_000_000_000L;
 
     /** What may keep an invocation waiting beside the limits. */
@@ -45,40 +41,47 @@ final class Reconciler {
                     "NO_LABELLED_WORKER",
                     "NO_CAPACITY",
                     "NO_START_SLOT",
+                    "NO_CPU",
                     "FAIR_SHARE",
                     "SANDBOX_EXPECTED");
 
     private final NaiveCell cell;
     private final RecallFollower recalls;
     private final SharingFollower sharing;
-    private final Map<Function, Long> allocatedBefore = new HashMap<>();
+    private final NaiveGate gate;
+    private final MoveFollower moves;
+    private final StartFollower starts;
+    private final StopFollower stops;
+    private final GrantFollower grants;
 
     /** Commands that say which bookings the real one chose to end. */
     private final List<Call> toFollow = new ArrayList<>();
-
-    private long newestToken;
-    private long placements;
 
     /** No sweep was under way before or after the entry: every idle sandbox is in its pool. */
     private boolean isSettled;
 
     private boolean wasAtRest;
 
-    Reconciler(final NaiveCell cell) {
+    Reconciler(final NaiveCell cell, final NaiveGate gate, final MoveFollower moves) {
         this.cell = cell;
+        this.gate = gate;
+        this.moves = moves;
         recalls = new RecallFollower(cell);
         sharing = new SharingFollower(cell);
+        starts = new StartFollower(cell, gate, moves);
+        stops = new StopFollower(cell, moves);
+        grants = new GrantFollower(cell, gate, moves);
     }
 
     long placements() {
-        return placements;
+        return grants.placements();
     }
 
-    /**
-     * Before an entry: how many of those that are provisioned there are, as what a dead worker had
-     * counts until it is swept up.
-     */
+    /** Before an entry. */
     void begin() {
+        isSettled = wasAtRest && cell.after.isAtRest();
+        wasAtRest = cell.after.isAtRest();
+        cell.load.isClear = isSettled && !hasUnorderedStart();
         cell.expected.clear();
         cell.perhaps.clear();
         cell.recalledFree.clear();
@@ -86,30 +89,85 @@ final class Reconciler {
         toFollow.clear();
         sharing.beginEntry();
         recalls.beginEntry();
+        moves.beginEntry();
+        stops.beginEntry();
         cell.gone.clear();
         cell.late.clear();
-        allocatedBefore.clear();
-        for (final Function function : cell.functions.values()) {
-            if (function.settings.provisionedConcurrency() > 0) {
-                allocatedBefore.put(function, cell.allocated(function));
+    }
+
+    /** A start ahead comes before the command, and a grant without a message at any point. */
+    private boolean hasUnorderedStart() {
+        for (final Call start : cell.said) {
+            if (start.name().equals("startSandbox")
+                    && !cell.boxes.containsKey(start.number("sandboxId"))) {
+                final Function function = cell.functions.get(start.number("functionId"));
+                final boolean mayBeAhead =
+                        function != null
+                                && cell.policy.keepAlive() == KeepAlivePolicy.HISTOGRAM
+                                && function.boxes.stream()
+                                        .map(box -> cell.after.sandboxes().get(box.id))
+                                        .noneMatch(real -> real != null && real.isUsable());
+                if (mayBeAhead || grants.hasSilentGrant()) {
+                    return true;
+                }
             }
+        }
+        return false;
+    }
+
+    /**
+     * @param refused the function of a request that was rejected for want of room, or null.
+     */
+    void reconcile(final List<Call> entry, final StateView state, final Function refused) {
+        starts.begin();
+        recalls.begin();
+        gate.begin();
+        final BooleanSupplier isRoomShort =
+                () -> refused != null || cell.functions.values().stream().anyMatch(stops::isShort);
+        sharing.followRetirements(isRoomShort);
+        recalls.followStops(); // what was due, before the starts that make up for it
+        stops.follow(refused);
+        final List<String> actual = followSaid(entry.get(0));
+        grants.followUpTo(Long.MAX_VALUE, false, isSettled);
+        final boolean isContended =
+                state.tenants().values().stream().anyMatch(LiveTenant::backlogged);
+        sharing.followRetirements(isRoomShort);
+        if (isSettled && !isContended) {
+            recalls.checkServed();
+        }
+        toFollow.forEach(recalls::follow);
+        sharing.expectRevokes();
+        recalls.followStops();
+        stops.judge(isContended);
+        starts.end();
+        compareLines(actual);
+        compareState(state);
+        cell.load.compare(state.load());
+        gate.checkHolds();
+        if (cell.load.isClear && cell.load.isKnown()) {
+            cell.count.accept(LoadEvent.JUDGED);
+        }
+        if (isSettled) {
+            recalls.checkRecalled(state);
         }
     }
 
-    void reconcile(final List<Call> said, final StateView state, final boolean isRoomWanted) {
-        isSettled = wasAtRest && state.isAtRest();
-        wasAtRest = state.isAtRest();
-        final Map<Function, Integer> queuedBefore = new HashMap<>();
-        cell.functions.values().forEach(f -> queuedBefore.put(f, f.queued()));
-        recalls.begin();
-        final BooleanSupplier isRoomShort = () -> isRoomWanted || isAnyoneShort();
-        sharing.followRetirements(isRoomShort);
-        recalls.followStops(); // what was due, before the starts that make up for it
+    /**
+     * Follows grants and starts in their order, as each changes the load. Returns what was said.
+     */
+    private List<String> followSaid(final Call command) {
         final List<String> actual = new ArrayList<>();
-        final Set<Function> started = new LinkedHashSet<>();
-        for (final Call message : said) {
+        boolean isUnanswered = command.name().equals("invoke");
+        for (final Call message : cell.said) {
             switch (message.name()) {
-                case "placed", "waiting", "ended", "bookingOver", "notKnown" ->
+                case "placed" -> {
+                    grants.followUpTo(
+                            message.number("token"),
+                            message.argument("kind") == PlacementKind.WARM,
+                            isSettled);
+                    actual.add(clientText(message));
+                }
+                case "waiting", "ended", "bookingOver", "notKnown" ->
                         actual.add(clientText(message));
                 case "rejected" -> {
                     checkCause(message);
@@ -124,38 +182,24 @@ final class Reconciler {
                 case "workerAck" -> actual.add(workerText(message, "ack ", "lastEventApplied"));
                 default -> {
                     if (message.has("commandNumber") && isNew(message)) {
-                        onCommand(message, actual, started);
+                        onCommand(message, actual, isUnanswered);
                     } else if (message.name().equals("stopSandbox")) {
                         // One that was due just before a welcome comes as a repeat.
                         cell.perhaps.add(workerText(message, "stop ", "sandboxId"));
+                    } else if (message.name().equals("revokeToken")) {
+                        recalls.followRepeatedRevoke(message);
                     }
                 }
             }
+            isUnanswered &= !message.name().equals("waiting") && !message.name().equals("placed");
         }
-        final boolean isContended =
-                state.tenants().values().stream().anyMatch(LiveTenant::backlogged);
-        final List<Box> evicted = followStops(state, isRoomWanted);
-        followGrants(state, isContended);
-        sharing.followRetirements(isRoomShort);
-        if (isSettled && !isContended) {
-            recalls.checkServed();
-        }
-        toFollow.forEach(recalls::follow);
-        sharing.expectRevokes();
-        recalls.followStops();
-        noteEvictions(evicted, isContended);
-        started.forEach(function -> checkStarts(function, queuedBefore.get(function)));
-        compareLines(actual);
-        compareState(state);
-        if (isSettled) {
-            recalls.checkRecalled(state);
-        }
+        return actual;
     }
 
     private void onCommand(
-            final Call command, final List<String> actual, final Set<Function> started) {
+            final Call command, final List<String> actual, final boolean isForArrival) {
         switch (command.name()) {
-            case "startSandbox" -> started.add(followStart(command));
+            case "startSandbox" -> starts.follow(command, isForArrival);
             case "stopSandbox" -> {
                 // What is due makes room before the event that tells that it has gone by itself.
                 final String stop = workerText(command, "stop ", "sandboxId");
@@ -246,6 +290,7 @@ final class Reconciler {
                 limit == null
                         ? CAUSES.contains(cause)
                                 && !(cause.equals("NO_LABELLED_WORKER") && late.areLabelsCarried())
+                                && cause.equals("NO_CPU") == late.isHeld()
                         : cause.equals(limit.reason())
                                 && message.number("limitOwnerId") == limit.owner()
                                 && message.number("limitCurrent") == limit.current()
@@ -286,236 +331,10 @@ final class Reconciler {
         return true;
     }
 
-    // ---- starts
-
-    private static void check(final boolean isRight, final String wrong, final Object what) {
+    static void check(final boolean isRight, final String wrong, final Object what) {
         if (!isRight) {
             throw new CheckFailure(wrong + ": " + what);
         }
-    }
-
-    private Function followStart(final Call start) {
-        final Worker worker = cell.workers.get(start.number("workerId"));
-        final Function function = cell.functions.get(start.number("functionId"));
-        check(function != null && !function.deleted, "start of an unknown function", start);
-        check(worker.isActive(), "start on a worker that is not ACTIVE", start);
-        check(function.version == start.number("functionVersion"), "start of a version", start);
-        check(function.perSandbox == start.number("sandboxSlots"), "start with slots", start);
-        check(cell.carriesLabels(worker, function), "start without the labels", start);
-        check(cell.fits(worker, function), "start where it does not fit", start);
-        check(function.backoffUntilNs <= cell.nowNs, "start in the back-off", start);
-        checkNotAvoided(worker, function, start);
-        payStart(function, start);
-        cell.start(
-                new Box(
-                        start.number("sandboxId"),
-                        function,
-                        worker,
-                        start.number("commandNumber"),
-                        cell.nowNs));
-        return function;
-    }
-
-    /** A suspect worker, and the one of the function's last failure, come last. */
-    private void checkNotAvoided(final Worker worker, final Function function, final Call start) {
-        if (cell.isSuspect(worker) || function.failures.last == worker) {
-            check(
-                    cell.workers.values().stream()
-                            .noneMatch(
-                                    w ->
-                                            w != worker
-                                                    && !cell.isSuspect(w)
-                                                    && cell.fits(w, function)),
-                    "start where others have failed, though it fits elsewhere",
-                    start);
-        }
-        if (cell.isSuspect(worker) && cell.level >= 3 && isSettled) {
-            check(
-                    !cell.lacksOnlyStartSlot(function)
-                            && cell.healthy(function)
-                                    .noneMatch(w -> cell.surelyMakesRoom(w, function)),
-                    "start on a suspect worker, though a healthy one will have room",
-                    start);
-        }
-    }
-
-    private void payStart(final Function function, final Call start) {
-        final long allocated = cell.allocated(function);
-        final boolean isAhead =
-                cell.policy.keepAlive() == KeepAlivePolicy.HISTOGRAM
-                        && function.boxes.stream().noneMatch(Box::isOfUse);
-        if (isAhead) {
-            function.scaleUp.perhapsTake(cell.nowNs);
-            function.provision.perhapsTake(cell.nowNs);
-        } else if (allocated >= function.settings.provisionedConcurrency()) {
-            check(function.scaleUp.canHaveOne(cell.nowNs), "start above the scale-up rate", start);
-            function.scaleUp.take(cell.nowNs);
-        } else if (function.queued() == 0) {
-            check(function.provision.canHaveOne(cell.nowNs), "start ahead above its rate", start);
-            function.provision.take(cell.nowNs);
-        } else {
-            check(
-                    function.scaleUp.canHaveOne(cell.nowNs)
-                            || function.provision.canHaveOne(cell.nowNs),
-                    "start above both rates",
-                    start);
-            function.scaleUp.perhapsTake(cell.nowNs);
-            function.provision.perhapsTake(cell.nowNs);
-        }
-    }
-
-    private void checkStarts(final Function function, final int queuedBefore) {
-        final long starting =
-                function.boxes.stream()
-                        .filter(b -> b.is(SandboxState.STARTING) && !b.isStale())
-                        .filter(b -> !b.worker.isDraining())
-                        .count();
-        final int ahead = cell.policy.keepAlive() == KeepAlivePolicy.HISTOGRAM ? 1 : 0;
-        check(
-                starting
-                        <= (queuedBefore + function.perSandbox - 1) / function.perSandbox
-                                + ahead
-                                + function.settings.provisionedConcurrency(),
-                "more starts in flight than invocations waiting",
-                function.id);
-    }
-
-    // ---- stops
-
-    /** Whether room is of use: someone waits, or misses what is provisioned. */
-    private boolean isAnyoneShort() {
-        return cell.functions.values().stream()
-                .anyMatch(
-                        f ->
-                                f.queued() > 0
-                                        || cell.allocated(f) < f.settings.provisionedConcurrency());
-    }
-
-    /**
-     * An idle sandbox may be stopped to make room, because its function has moved on, because its
-     * worker is drained, or because it has been idle for long; what is provisioned stays.
-     *
-     * @return those that made room.
-     */
-    private List<Box> followStops(final StateView state, final boolean wasRoomWanted) {
-        final List<Box> stopped = new ArrayList<>();
-        for (final Box box : cell.boxes.values()) {
-            final LiveSandbox real = state.sandboxes().get(box.id);
-            if (box.is(SandboxState.IDLE)
-                    && real != null
-                    && real.state() == SandboxState.STOPPING) {
-                stopped.add(box);
-            }
-        }
-        final boolean isRoomWanted = !stopped.isEmpty() && (wasRoomWanted || isAnyoneShort());
-        final List<Box> evicted = new ArrayList<>();
-        for (final Box box : stopped) {
-            if (!box.isStale() && !box.worker.isDraining()) {
-                final int provisioned = box.function.settings.provisionedConcurrency();
-                check(
-                        provisioned == 0
-                                || Math.max(
-                                                cell.allocated(box.function),
-                                                allocatedBefore.getOrDefault(box.function, 0L))
-                                        > provisioned,
-                        "stopped although it is provisioned",
-                        box.id);
-                if (isOver(box)) {
-                    box.worker.isClockUnclear |= isRoomWanted;
-                } else {
-                    check(isRoomWanted, "an idle sandbox is stopped for nobody", box.id);
-                    evicted.add(box);
-                }
-            }
-            cell.stop(box);
-        }
-        return evicted;
-    }
-
-    /** Whether its time may be over where the real one chooses how long that is. */
-    private boolean isOver(final Box box) {
-        final boolean isLast =
-                cell.policy.keepAlive() == KeepAlivePolicy.HISTOGRAM
-                        && box.function.queued() == 0
-                        && cell.inFlight(box.function) == 0;
-        return isLast
-                || (box.isChosen || box.function.wasProvisioned)
-                        && cell.nowNs >= box.sinceNs + box.function.settings.keepAliveNs();
-    }
-
-    private void noteEvictions(final List<Box> evicted, final boolean isContended) {
-        for (final Box box : evicted) {
-            final Worker worker = box.worker;
-            if (!isContended
-                    && !worker.isClockUnclear
-                    && !box.function.wasProvisioned
-                    && !cell.recalledFree.contains(box)) {
-                for (final Box left : worker.boxes.values()) {
-                    check(
-                            !left.is(SandboxState.IDLE)
-                                    || left.function.wasProvisioned
-                                    || box.worth
-                                            <= left.worth * (1 + WORTH_TOLERANCE) + WORTH_TOLERANCE,
-                            "evicted before one of less worth",
-                            box.id + " at " + box.worth + ", left at " + left.worth);
-                }
-            }
-        }
-        for (final Box box : evicted) {
-            box.worker.clock = Math.max(box.worker.clock, box.worth);
-        }
-    }
-
-    // ---- grants
-
-    private void followGrants(final StateView state, final boolean isContended) {
-        for (final HeldSlot slot : state.held().values()) {
-            if (slot.token() > newestToken) {
-                newestToken = slot.token();
-                followGrant(slot, isContended);
-            }
-        }
-    }
-
-    private void followGrant(final HeldSlot slot, final boolean isContended) {
-        final Box box = cell.boxes.get(slot.sandboxId());
-        final Invocation invocation = cell.open.get(slot.invocationId());
-        check(box != null && invocation != null, "grant of or to something unknown", slot);
-        final Function function = invocation.function;
-        check(
-                cell.isNext(invocation) || !cell.recalledFree.isEmpty(),
-                "not the head of its queue",
-                slot);
-        check(cell.isBelowLimits(function), "grant over a limit", slot);
-        final List<Box> warm = cell.warm(function);
-        check(warm.contains(box), "grant of a sandbox that is not warm", slot);
-        if (isSettled && warm.stream().anyMatch(Box::hasRoom)) {
-            SharingFollower.checkFullest(invocation, box, warm);
-        } else if (isSettled
-                && NaiveState.count(function.boxes, SandboxState.IDLE) <= NaiveState.FEW) {
-            checkChoice(invocation, box, warm, isContended);
-        }
-        cell.grant(invocation, box, slot.token());
-        placements++;
-    }
-
-    /** The most recently used in the zone asked for, or of all where there is none. */
-    private void checkChoice(
-            final Invocation invocation,
-            final Box box,
-            final List<Box> warm,
-            final boolean isContended) {
-        final List<Box> pooled = warm.stream().filter(b -> b == box || cell.isPooled(b)).toList();
-        final Box near =
-                pooled.stream()
-                        .filter(b -> b.worker.zone == invocation.zone)
-                        .findFirst()
-                        .orElse(pooled.get(0));
-        check(
-                (near.worker.zone == invocation.zone) == (box.worker.zone == invocation.zone),
-                "not in the zone asked for",
-                box.id);
-        check(isContended || near.sinceNs == box.sinceNs, "not the most recently used", box.id);
     }
 
     // ---- the state

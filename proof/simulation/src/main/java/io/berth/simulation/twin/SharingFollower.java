@@ -5,8 +5,6 @@ import io.berth.simulation.LiveSandbox;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -83,17 +81,6 @@ final class SharingFollower {
                     }
                 }
             }
-        }
-    }
-
-    /** The fullest with room in the zone asked for, or of all where there is none. */
-    static void checkFullest(final Invocation invocation, final Box chosen, final List<Box> warm) {
-        final Comparator<Box> order =
-                Comparator.comparing(Box::hasRoom)
-                        .thenComparing(box -> box.worker.zone == invocation.zone)
-                        .thenComparing(box -> box.held.size());
-        if (order.compare(chosen, Collections.max(warm, order)) < 0) {
-            throw new CheckFailure("not the fullest that has room: " + chosen.id);
         }
     }
 }

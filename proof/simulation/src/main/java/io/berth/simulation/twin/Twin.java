@@ -2,9 +2,11 @@ package io.berth.simulation.twin;
 
 import io.berth.simulation.Call;
 import io.berth.simulation.CheckFailure;
+import io.berth.simulation.LoadEvent;
 import io.berth.simulation.StateView;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The oracle of the state machine: a naive one beside it, that takes every entry of the log and
@@ -23,9 +25,18 @@ public final class Twin {
 
     final NaiveCell cell = new NaiveCell();
     private final Admission admission = new Admission(cell);
-    private final EntryReader reader = new EntryReader(cell, admission);
-    private final Reconciler reconciler = new Reconciler(cell);
+    private final NaiveGate gate = new NaiveGate(cell);
+    private final MoveFollower moves = new MoveFollower(cell, gate);
+    private final EntryReader reader = new EntryReader(cell, admission, moves);
+    private final Reconciler reconciler = new Reconciler(cell, gate, moves);
     private boolean isOver;
+
+    /**
+     * @param count is told what the rules of load do.
+     */
+    public Twin(final Consumer<LoadEvent> count) {
+        cell.count = count;
+    }
 
     /**
      * Takes an entry.
@@ -50,7 +61,10 @@ public final class Twin {
             reconciler.begin();
             admission.begin(before, after);
             reader.read(entry, said);
-            reconciler.reconcile(said, after, admission.isRoomWanted());
+            isOver = cell.load.isLost;
+            if (!isOver) {
+                reconciler.reconcile(entry, after, admission.refusedForRoom());
+            }
         } catch (final CheckFailure e) {
             if (before.isAtRest() && after.isAtRest() && !cell.hasBuriedMany) {
                 throw e;

@@ -22,7 +22,7 @@ final class ModelEntry {
     final Random random;
     final CellSettings settings;
     final PolicySettings policy;
-    final Twin twin = new Twin();
+    final Twin twin = new Twin(event -> {});
     final NaiveCell cell = twin.cell;
     long timestampNs = 5_000_000_000_000L;
     long nextSession = 1_000;

@@ -55,19 +55,21 @@ public final class ModelRun {
     private final long[] nonces = new long[CLIENTS];
     private final boolean books;
     private final boolean shares;
+    private final boolean reports;
     private long term = 1;
 
     /**
      * @param seed in every other eight of them clients and workers use bookings; in every other 32
-     *     sandboxes are shared.
+     *     sandboxes are shared; in every other 64 workers report load at random.
      */
     public ModelRun(final long seed) {
         books = (seed & 8) != 0;
         shares = (seed & 32) != 0;
+        reports = (seed & 64) != 0;
         entry = new ModelEntry(seed);
         random = entry.random;
         cell = entry.cell;
-        workers = new WorkerMoves(entry, books || shares);
+        workers = new WorkerMoves(entry, books || shares, reports);
         entry.apply(log -> log.newTerm(entry.timestampNs, term));
         entry.receive(new InitialiseCell(OPERATOR, 1, entry.settings));
         entry.receive(new SetPolicy(OPERATOR, 1, entry.policy));
@@ -213,14 +215,14 @@ public final class ModelRun {
         return new FunctionSettings(
                 TENANTS[index % TENANTS.length],
                 name,
-                SandboxKind.SYNTHETIC,
-                "",
+                reports && index != 2 ? SandboxKind.PROCESS : SandboxKind.SYNTHETIC,
+                reports ? "0".repeat(64) : "",
                 isSandboxKept ? before.timeoutNs() : (1 + random.nextInt(3)) * 1_000 * MS,
                 (1 + random.nextInt(10)) * 1_000 * MS,
                 isSandboxKept ? before.expectedStartUpNs() : (50 + random.nextInt(400)) * MS,
                 isSandboxKept ? before.memoryMb() : 128 << random.nextInt(2),
                 reservation(),
-                1 + random.nextInt(12),
+                1 + random.nextInt(reports ? 40 : 12),
                 random.nextInt(3) == 0 ? random.nextInt(3) : 0,
                 random.nextInt(3) == 0 ? 1 + random.nextInt(6) : 0,
                 LABELS[random.nextInt(LABELS.length)]);

@@ -35,6 +35,13 @@ class PlacementModelTest {
         run(seed);
     }
 
+    /** Alone, with bookings, with shared sandboxes, and with both. */
+    @ParameterizedTest
+    @ValueSource(longs = {64, 65, 72, 73, 96, 104})
+    void shouldFollowAnyLoadReportAsItsTwin(final long seed) {
+        run(seed);
+    }
+
     private static void run(final long seed) {
         final ModelRun run = new ModelRun(seed);
         for (int step = 0; step < STEPS; step++) {

@@ -2,6 +2,7 @@ package io.berth.simulation.twin;
 
 import static io.berth.simulation.Messages.message;
 
+import io.berth.placement.LoadReport;
 import io.berth.placement.WorkerRequests.BookingUse;
 import io.berth.placement.WorkerRequests.WorkerEvents;
 import io.berth.placement.WorkerRequests.WorkerGoodbye;
@@ -31,8 +32,10 @@ final class WorkerMoves {
     private final ModelEntry entry;
     private final NaiveCell cell;
     private final boolean books;
+    private final boolean reports;
 
-    WorkerMoves(final ModelEntry entry, final boolean books) {
+    WorkerMoves(final ModelEntry entry, final boolean books, final boolean reports) {
+        this.reports = reports;
         this.entry = entry;
         this.books = books;
         random = entry.random;
@@ -83,7 +86,9 @@ final class WorkerMoves {
                 if (use.bookings.size() < MOST_BOOKINGS && random.nextInt(3) > 0) {
                     final int runs = random.nextInt(40);
                     final int lastRun = random.nextInt(runs + 1);
-                    use.add(box.id, slot.token, runs * random.nextInt(20) * MS, runs, lastRun);
+                    use.add(box.id, slot.token, runs * random.nextInt(20) * MS, runs, lastRun)
+                                    .running =
+                            runs % 2 == 0;
                 }
             }
         }
@@ -123,7 +128,7 @@ final class WorkerMoves {
             use(index);
         }
         if (worker != null) {
-            entry.receive(
+            final WorkerPulse pulse =
                     message(
                             WorkerPulse.class,
                             worker.sessionId,
@@ -131,10 +136,42 @@ final class WorkerMoves {
                             worker.registrationEpoch,
                             worker.lastCommandIssued,
                             worker.lastEventApplied,
-                            entry.nextNumber++));
+                            entry.nextNumber++);
+            if (reports && worker.incarnation % 5 > 0 && random.nextBoolean()) {
+                report(pulse.load());
+            }
+            entry.receive(pulse);
         } else if (random.nextInt(4) == 0) {
             newOrResumed(index);
         }
+    }
+
+    /** It has nothing to do with what runs. */
+    private void report(final LoadReport load) {
+        load.cores = Math.max(1, figure(4_000));
+        load.availableCpu = figure(2_500);
+        load.idleCpu = random.nextBoolean() ? 0 : figure(1_000);
+        load.bookedDemand = random.nextBoolean() ? 0 : figure(8_000);
+        load.startDemand = figure(3_000);
+        load.speed = (int) figure(2_000);
+        load.isFaulty = random.nextInt(12) == 0;
+        for (final NaiveRecords.Function function : cell.functions.values()) {
+            if (random.nextInt(4) == 0) {
+                final long runNs = figure(700) * MS;
+                load.add(
+                        function.id,
+                        function.version - random.nextInt(10) / 9,
+                        runNs / 100 * figure(200),
+                        runNs);
+            }
+        }
+    }
+
+    /** Up to the bound; one in twenty is any number. */
+    private long figure(final int bound) {
+        return random.nextInt(20) == 0
+                ? random.nextLong() >> random.nextInt(64)
+                : random.nextInt(bound);
     }
 
     private void newOrResumed(final int index) {

@@ -1,0 +1,56 @@
+package io.berth.simulation;
+
+import io.berth.placement.LoadReport;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The load in a pulse, as a value that can be kept. Amounts of CPU are in millicores. */
+public record ReportedLoad(
+        long cores,
+        long available,
+        long idle,
+        long bookedDemand,
+        long startDemand,
+        int speed,
+        boolean isFaulty,
+        List<Measurement> functions) {
+    /** What one call of a function needs. */
+    public record Measurement(long functionId, int version, long cpuNs, long runNs) {}
+
+    /** Returns null for a pulse without load. */
+    static ReportedLoad of(final LoadReport report) {
+        if (report.cores == 0) {
+            return null;
+        }
+        final List<Measurement> functions = new ArrayList<>();
+        for (int i = 0; i < report.functions; i++) {
+            functions.add(
+                    new Measurement(
+                            report.functionIds[i],
+                            report.functionVersions[i],
+                            report.cpuNs[i],
+                            report.runNs[i]));
+        }
+        return new ReportedLoad(
+                report.cores,
+                report.availableCpu,
+                report.idleCpu,
+                report.bookedDemand,
+                report.startDemand,
+                report.speed,
+                report.isFaulty,
+                functions);
+    }
+
+    /** Fills the empty report of a pulse. */
+    public void writeTo(final LoadReport report) {
+        report.cores = cores;
+        report.availableCpu = available;
+        report.idleCpu = idle;
+        report.bookedDemand = bookedDemand;
+        report.startDemand = startDemand;
+        report.speed = speed;
+        report.isFaulty = isFaulty;
+        functions.forEach(one -> report.add(one.functionId, one.version, one.cpuNs, one.runNs));
+    }
+}

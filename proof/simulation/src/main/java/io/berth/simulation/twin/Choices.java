@@ -1,0 +1,183 @@
+package io.berth.simulation.twin;
+
+import io.berth.schemas.protocol.PlacementPolicy;
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.simulation.twin.NaiveRecords.Box;
+import io.berth.simulation.twin.NaiveRecords.Function;
+import io.berth.simulation.twin.NaiveRecords.Worker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The sandboxes and workers between which rule 56 leaves the choice to the real one. */
+final class Choices {
+    private static final int ANY_ZONE = 255;
+
+    private final NaiveCell cell;
+    private final NaiveLoad load;
+
+    Choices(final NaiveCell cell) {
+        this.cell = cell;
+        load = cell.load;
+    }
+
+    // ---- warm sandboxes
+
+    /**
+     * Those that the real one compares: in the zone asked for, if one of the first kind is there.
+     */
+    private List<Box> candidates(final Function function, final int zone, final Box chosen) {
+        final List<Box> warm =
+                cell.warm(function).stream().filter(b -> b == chosen || cell.wasPooled(b)).toList();
+        final boolean hasShared = warm.stream().anyMatch(Box::hasRoom);
+        final boolean isInZone =
+                warm.stream().anyMatch(b -> b.hasRoom() == hasShared && b.worker.zone == zone);
+        return warm.stream().filter(b -> !isInZone || b.worker.zone == zone).toList();
+    }
+
+    /** Negative if the first was the choice before there was load: the fullest, or the newest. */
+    private static int compare(final Box one, final Box other) {
+        return one.hasRoom() || other.hasRoom()
+                ? Integer.compare(other.held.size(), one.held.size())
+                : Long.compare(other.sinceNs, one.sinceNs);
+    }
+
+    /** Why the sandbox may not serve a call that asks for this zone; null if it may. */
+    String objection(final Box chosen, final int zone) {
+        final Function function = chosen.function;
+        if (NaiveState.count(function.boxes, SandboxState.IDLE) > NaiveState.FEW
+                || function.boxes.stream().filter(Box::hasRoom).count() > NaiveState.FEW) {
+            return null;
+        }
+        final List<Box> candidates = candidates(function, zone, chosen);
+        if (!candidates.contains(chosen)) {
+            return "not in the zone asked for";
+        }
+        if (load.isKnown()
+                && (!load.isClear
+                        || cell.stoppedIdle.stream().anyMatch(box -> box.function == function))) {
+            return null; // The real one may have compared a sandbox that it stopped afterwards.
+        }
+        final long slowdown = load.slowdown(chosen.worker);
+        final List<Box> before = candidates.stream().filter(b -> compare(b, chosen) < 0).toList();
+        final boolean isDisplaced =
+                before.stream().allMatch(b -> slowdown < load.slowdown(b.worker))
+                        && before.stream()
+                                .filter(
+                                        b ->
+                                                before.stream()
+                                                        .noneMatch(other -> compare(other, b) < 0))
+                                .anyMatch(
+                                        b ->
+                                                !load.hasFreeCore(b.worker)
+                                                        && LoadRules.isClearlyLower(
+                                                                slowdown, load.slowdown(b.worker)));
+        if (!before.isEmpty() && !isDisplaced) {
+            return before.stream().anyMatch(Box::hasRoom)
+                    ? "not the fullest that has room"
+                    : "not the most recently used";
+        }
+        return !load.hasFreeCore(chosen.worker)
+                        && candidates.stream()
+                                .anyMatch(
+                                        b ->
+                                                LoadRules.isClearlyLower(
+                                                        load.slowdown(b.worker), slowdown))
+                ? "not the least loaded warm sandbox"
+                : null;
+    }
+
+    /** Whether the sandbox would not have been the choice without load. */
+    boolean isByLoad(final Box chosen, final int zone) {
+        return load.isKnown()
+                && candidates(chosen.function, zone, chosen).stream()
+                        .anyMatch(b -> compare(b, chosen) < 0);
+    }
+
+    /** The warm sandboxes that may serve a call that asks for this zone. */
+    List<Box> warm(final Function function, final int zone) {
+        return cell.warm(function).stream()
+                .filter(box -> cell.wasPooled(box) && objection(box, zone) == null)
+                .toList();
+    }
+
+    // ---- workers
+
+    /** 2 for a suspect worker, 1 for that of the function's last failure, else 0. */
+    private int doubt(final Worker worker, final Function function) {
+        return cell.isSuspect(worker, function) ? 2 : function.failures.last == worker ? 1 : 0;
+    }
+
+    private Stream<Worker> peers(
+            final Worker chosen, final Function function, final boolean mayBeMove) {
+        final boolean isAsked =
+                mayBeMove
+                                && cell.open.values().stream()
+                                        .anyMatch(
+                                                one ->
+                                                        one.function == function
+                                                                && one.zone == chosen.zone)
+                        || function.queues.stream()
+                                .flatMap(List::stream)
+                                .anyMatch(one -> one.zone == chosen.zone);
+        return cell.workers.values().stream()
+                .filter(
+                        w ->
+                                cell.fits(w, function)
+                                        && doubt(w, function) <= doubt(chosen, function))
+                .filter(w -> !isAsked || w.zone == chosen.zone);
+    }
+
+    /**
+     * Whether it has a free core, or no worker that fits as well has a lower slowdown. A move keeps
+     * the zone that its placed call asked for.
+     */
+    boolean isBestForStart(final Worker chosen, final Function function, final boolean mayBeMove) {
+        return load.hasFreeCore(chosen)
+                || peers(chosen, function, mayBeMove)
+                        .allMatch(w -> load.slowdown(w) >= load.slowdown(chosen));
+    }
+
+    /** Whether LEAST_LOADED names another worker, which has a free core and so must be kept. */
+    boolean overridesPolicy(final Worker chosen, final Function function) {
+        if (cell.policy.placement() != PlacementPolicy.LEAST_LOADED
+                || function.queues.stream()
+                        .flatMap(List::stream)
+                        .anyMatch(one -> one.zone != ANY_ZONE)) {
+            return false;
+        }
+        final int mostMb = peers(chosen, function, false).mapToInt(Worker::freeMb).max().orElse(0);
+        return chosen.freeMb() < mostMb
+                && peers(chosen, function, false)
+                        .filter(w -> w.freeMb() == mostMb)
+                        .allMatch(load::hasFreeCore);
+    }
+
+    /** The workers that may count as the best for a start; if none has room, the least loaded. */
+    List<Worker> forStart(final Function function) {
+        final List<Worker> best = new ArrayList<>();
+        final List<Worker> serving =
+                cell.workers.values().stream()
+                        .filter(
+                                w ->
+                                        cell.mayServe(w, function)
+                                                && !(cell.isSuspect(w, function)
+                                                        && NaiveState.count(
+                                                                        w.boxes.values(),
+                                                                        SandboxState.STARTING)
+                                                                > 0))
+                        .toList();
+        final boolean fitsOnHealthy = cell.healthy(function).anyMatch(w -> cell.fits(w, function));
+        for (final Worker worker : serving) {
+            final boolean isLeastLoaded =
+                    serving.stream().allMatch(w -> load.slowdown(w) >= load.slowdown(worker));
+            if (cell.fits(worker, function)
+                            && isBestForStart(worker, function, false)
+                            && !(fitsOnHealthy && cell.isSuspect(worker, function))
+                    || !fitsOnHealthy && isLeastLoaded) {
+                best.add(worker);
+            }
+        }
+        return best;
+    }
+}

@@ -1,0 +1,79 @@
+package io.berth.simulation.twin;
+
+import static io.berth.simulation.twin.Reconciler.check;
+
+import io.berth.simulation.HeldSlot;
+import io.berth.simulation.LoadEvent;
+import io.berth.simulation.twin.NaiveRecords.Box;
+import io.berth.simulation.twin.NaiveRecords.Function;
+import io.berth.simulation.twin.NaiveRecords.Invocation;
+
+/** Follows the grants of the real one into the twin, if the rules allow them. */
+final class GrantFollower {
+    private final NaiveCell cell;
+    private final NaiveGate gate;
+    private final MoveFollower moves;
+    private final Choices choices;
+    private long newestToken;
+    private long placements;
+
+    GrantFollower(final NaiveCell cell, final NaiveGate gate, final MoveFollower moves) {
+        this.cell = cell;
+        this.gate = gate;
+        this.moves = moves;
+        choices = new Choices(cell);
+    }
+
+    long placements() {
+        return placements;
+    }
+
+    /** Whether a client without a session has got a slot, of which no message tells the time. */
+    boolean hasSilentGrant() {
+        return cell.after.held().keySet().stream()
+                .anyMatch(token -> token > newestToken && !cell.says("placed", "token", token));
+    }
+
+    /**
+     * @param isArrival whether the grant of this very token answers the request of the entry at
+     *     once.
+     */
+    void followUpTo(final long token, final boolean isArrival, final boolean isSettled) {
+        for (final HeldSlot slot : cell.after.held().values()) {
+            if (slot.token() > newestToken && slot.token() <= token) {
+                newestToken = slot.token();
+                follow(slot, isArrival && slot.token() == token, isSettled);
+            }
+        }
+    }
+
+    private void follow(final HeldSlot slot, final boolean isArrival, final boolean isSettled) {
+        final Box box = cell.boxes.get(slot.sandboxId());
+        final Invocation invocation = cell.open.get(slot.invocationId());
+        check(box != null && invocation != null, "grant of or to something unknown", slot);
+        final Function function = invocation.function;
+        check(
+                cell.isNext(invocation) || !cell.recalledFree.isEmpty(),
+                "not the head of its queue",
+                slot);
+        check(cell.isBelowLimits(function), "grant over a limit", slot);
+        check(cell.warm(function).contains(box), "grant of a sandbox that is not warm", slot);
+        if (isSettled) {
+            final String objection = choices.objection(box, invocation.zone);
+            check(objection == null, objection, box.id);
+            if (choices.isByLoad(box, invocation.zone)) {
+                cell.count.accept(LoadEvent.WARM_BY_LOAD);
+            }
+        }
+        if (cell.load.isClear && cell.recalledFree.isEmpty()) {
+            gate.checkGrant(box, isArrival);
+        }
+        gate.look();
+        final boolean isHot = cell.nowNs - box.sinceNs < LoadRules.HOT_NS;
+        cell.grant(invocation, box, slot.token());
+        if (isHot) {
+            moves.ranOn(function, box.worker);
+        }
+        placements++;
+    }
+}

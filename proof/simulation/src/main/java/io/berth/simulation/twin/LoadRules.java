@@ -1,0 +1,93 @@
+package io.berth.simulation.twin;
+
+import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.VirtualTime.SECOND;
+
+/**
+ * Every number in docs/protocol/load.md, for the twin and the checkers. They are not taken from the
+ * product, so that a change there shows. Amounts of CPU are in millicores, and ratios in
+ * thousandths.
+ */
+public final class LoadRules {
+    /** The feature level of these rules. */
+    public static final int LEVEL = 3;
+
+    /** Two reports of one registration are at least this far apart. */
+    public static final long REPORT_INTERVAL_NS = 240 * MS;
+
+    /** A held function is tried again this often. */
+    public static final long RETRY_NS = 250 * MS;
+
+    static final int CORE = 1_000;
+
+    // Rule 55.
+    static final int LEAST_AVAILABLE = 50;
+    static final int MOST_CORES = 4_096 * CORE;
+    static final int MOST_SPEED = 65_535;
+    static final long HANDOVER_NS = MS / 2;
+    static final long LONGEST_CALL_NS = 24 * 3_600 * SECOND;
+    static final int RECHARGED_CALLS = 64;
+
+    // Rule 56.
+    static final int FREE_SLOWDOWN = 1_100;
+    static final int MOST_SLOWDOWN = 1_000 * CORE;
+    static final int SLOW_FROM = 1_250;
+    static final int MOST_SPEED_RATIO = 16_000;
+
+    // Rule 57.
+    static final int START_LOAD = 1_250;
+    static final int GRANT_LOAD = 2_000;
+    static final long LONG_CALL_NS = 500 * MS;
+    static final long MEASURED_NS = 500 * MS;
+    static final int GROWTH_DIVISOR = 4;
+
+    // Rule 58.
+    static final int GAIN = 1_400;
+    static final long HOT_NS = SECOND;
+    static final long MOVE_PAUSE_NS = SECOND;
+    static final int SURPLUS_LOAD = 3_000;
+    static final int SURPLUS_SHARES = 2;
+    static final int MOST_SURPLUS = 8;
+
+    private LoadRules() {}
+
+    /** A change of the available CPU by this much is reported. */
+    public static int reportStep(final int cores) {
+        return Math.max(CORE / 6, cores / 16);
+    }
+
+    /** A function has stalled if nothing has ended for longer than this. */
+    public static long stallNs(final long runNs, final long startNs, final boolean hasBookings) {
+        return 250 * MS + 4 * runNs + startNs + (hasBookings ? 1_500 * MS : 0);
+    }
+
+    static int share(final long cpuNs, final long runNs) {
+        return (int)
+                Math.min(
+                        cpuNs / ((runNs + HANDOVER_NS) / CORE), runNs < 10 * MS ? CORE : 16 * CORE);
+    }
+
+    static boolean isClearlyLower(final long slowdown, final long other) {
+        return slowdown + slowdown / 16 < other;
+    }
+
+    static boolean hasIdleCpu(final long idle, final long available) {
+        return idle >= Math.max(CORE, available) / 8;
+    }
+
+    static boolean risksTimeout(final long callNs, final long timeoutNs) {
+        return callNs > timeoutNs / 4 * 3;
+    }
+
+    static long longestWaitNs(final long deadlineNs, final long standingQueueNs) {
+        return Math.min(deadlineNs, standingQueueNs) / 2;
+    }
+
+    static boolean isFilling(final long queued, final long maxQueued) {
+        return queued >= maxQueued / 2;
+    }
+
+    static boolean leavesStartSlot(final long startDemand, final long available) {
+        return startDemand < 2 * available + CORE;
+    }
+}

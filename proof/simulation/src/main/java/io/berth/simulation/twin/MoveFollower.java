@@ -1,0 +1,165 @@
+package io.berth.simulation.twin;
+
+import static io.berth.simulation.twin.LoadRules.CORE;
+
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.simulation.CheckFailure;
+import io.berth.simulation.LoadEvent;
+import io.berth.simulation.twin.NaiveRecords.Box;
+import io.berth.simulation.twin.NaiveRecords.Function;
+import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.twin.NaiveRecords.Worker;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Rule 58: which bookings end for the load of their worker, and which starts may be moves. */
+final class MoveFollower {
+    private final NaiveCell cell;
+    private final NaiveLoad load;
+    private final NaiveGate gate;
+    private final Choices choices;
+
+    /** The functions that may move in this entry, each with the slowdown that it would leave. */
+    private final Map<Function, Long> slowed = new HashMap<>();
+
+    private int moved;
+    private int surplus;
+
+    /** A booking has ended in this entry for a reason that cannot be seen. */
+    private boolean isUnsure;
+
+    MoveFollower(final NaiveCell cell, final NaiveGate gate) {
+        this.cell = cell;
+        this.gate = gate;
+        load = cell.load;
+        choices = new Choices(cell);
+    }
+
+    void beginEntry() {
+        slowed.clear();
+        moved = 0;
+        surplus = 0;
+        isUnsure = false;
+    }
+
+    private static boolean isWorthMoving(final Function function, final long from, final long to) {
+        return NaiveLoad.callSlowdown(function, from) * CORE
+                >= NaiveLoad.callSlowdown(function, to) * LoadRules.GAIN;
+    }
+
+    /**
+     * A call of a hot function has got a sandbox on the worker, or has run there under a booking.
+     */
+    void ranOn(final Function function, final Worker worker) {
+        if (function.share > 0) {
+            final long slowdown =
+                    load.isClear ? load.slowdown(worker, function.share) : LoadRules.MOST_SLOWDOWN;
+            if (isWorthMoving(function, slowdown, CORE)) {
+                slowed.merge(function, slowdown, Math::max);
+            }
+        }
+    }
+
+    // ---- bookings
+
+    /** Its worker has told of runs under the booking. */
+    void bookingRan(final Invocation booking) {
+        final Function function = booking.function;
+        if (booking.isToEnd() || function.share == 0) {
+            return;
+        }
+        ranOn(function, booking.box.worker);
+        final boolean isRevoked = cell.says("revokeToken", "token", booking.token);
+        if (booking.isChosen || !load.isClear) {
+            isUnsure |= isRevoked;
+            booking.isChosen |= isRevoked;
+        } else if (isRevoked) {
+            checkEnd(booking);
+            cell.revoke(booking);
+        } else if (!isUnsure && load.isKnown()) {
+            checkStays(booking);
+        }
+    }
+
+    private void checkEnd(final Invocation booking) {
+        final int moreStarts = cell.says("startSandbox", "functionId", booking.function.id) ? 1 : 0;
+        final boolean hasBetter =
+                cell.warm(booking.function).stream().anyMatch(box -> isBetter(box, booking));
+        if (surplus < LoadRules.MOST_SURPLUS && gate.isSurplus(booking, moreStarts)) {
+            // Where it may be a move as well, neither budget is known to be spent.
+            final boolean isSure = !hasBetter || moreStarts == 0;
+            surplus += isSure ? 1 : 0;
+            isUnsure |= !isSure;
+            cell.count.accept(LoadEvent.SURPLUS_BOOKINGS);
+        } else if (hasBetter && moved++ == 0) {
+            cell.count.accept(LoadEvent.MOVED_BOOKINGS);
+        } else {
+            throw new CheckFailure(
+                    "a booking is ended, though it is no surplus and may not move: "
+                            + booking.token);
+        }
+    }
+
+    private void checkStays(final Invocation booking) {
+        if (cell.said.stream()
+                        .anyMatch(
+                                one ->
+                                        one.name().equals("startSandbox")
+                                                || one.name().equals("stopSandbox"))
+                || cell.bookings(booking.function).anyMatch(one -> one.isChosen)) {
+            return;
+        }
+        if (surplus < LoadRules.MOST_SURPLUS && gate.isSurplus(booking, 0)) {
+            throw new CheckFailure("a surplus booking stays: " + booking.token);
+        }
+        final List<Box> warm = choices.warm(booking.function, booking.zone);
+        if (moved == 0
+                && !warm.isEmpty()
+                && warm.stream().allMatch(box -> isBetter(box, booking))) {
+            throw new CheckFailure(
+                    "a booking stays beside a much better sandbox: " + booking.token);
+        }
+    }
+
+    private boolean isBetter(final Box box, final Invocation booking) {
+        return isWorthMoving(
+                booking.function,
+                load.slowdown(booking.box.worker, booking.function.share),
+                load.slowdown(box.worker));
+    }
+
+    // ---- starts and evictions
+
+    /** Whether some function may want room on the worker, if that has a free core. */
+    boolean isRoomWantedOn(final Worker worker) {
+        return slowed.keySet().stream().anyMatch(function -> !cell.isSuspect(worker, function));
+    }
+
+    /** Why a start of the function on the worker is no move; null if it may be one. */
+    String objection(final Function function, final Worker worker) {
+        if (!slowed.containsKey(function)) {
+            return "it is not hot on a slow worker";
+        }
+        if (NaiveState.count(function.boxes, SandboxState.STARTING) > 0) {
+            return "another start is under way";
+        }
+        if (cell.nowNs < function.moveAtNs) {
+            return "it has just moved";
+        }
+        if (cell.isSuspect(worker, function)) {
+            return "its worker is suspect";
+        }
+        return load.isClear
+                        && !(isWorthMoving(function, slowed.get(function), load.slowdown(worker))
+                                && load.hasUnclaimedCore(worker))
+                ? "it gains too little there"
+                : null;
+    }
+
+    /** The start can have been nothing but a move. */
+    void started(final Function function) {
+        function.moveAtNs = cell.nowNs + LoadRules.MOVE_PAUSE_NS;
+        cell.count.accept(LoadEvent.MOVING_STARTS);
+    }
+}

@@ -1,0 +1,276 @@
+package io.berth.simulation.twin;
+
+import static io.berth.simulation.twin.LoadRules.CORE;
+
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.simulation.CheckFailure;
+import io.berth.simulation.LiveLoad;
+import io.berth.simulation.LoadEvent;
+import io.berth.simulation.twin.NaiveRecords.Box;
+import io.berth.simulation.twin.NaiveRecords.Function;
+import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.twin.NaiveRecords.Worker;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The seven conditions of rule 57. While all of them hold, a function gets no further sandbox. If
+ * one of them has been false throughout a retry period, its queue is not held.
+ */
+final class NaiveGate {
+    private static final String STALLED = "condition 5, the progress";
+    private static final String IMPLAUSIBLE = "condition 6, the idle CPUs";
+
+    private final NaiveCell cell;
+    private final NaiveLoad load;
+    private final Choices choices;
+
+    /**
+     * Why the held functions of this entry should not be; those with a reason to be are left out.
+     */
+    private final Map<Function, String> objections = new LinkedHashMap<>();
+
+    NaiveGate(final NaiveCell cell) {
+        this.cell = cell;
+        load = cell.load;
+        choices = new Choices(cell);
+    }
+
+    // ---- the conditions; each method returns the first that is false, or null
+
+    private String againstHoldOfStart(final Function function, final Worker worker) {
+        if (!isSaturated(function, worker, LoadRules.START_LOAD)) {
+            return "condition 1, the load";
+        }
+        final long here =
+                function.boxes.stream().filter(box -> box.worker == worker).count()
+                        * function.share;
+        return here < Math.max(CORE, worker.available)
+                        && !hasFairShare(function, slots(function), 1)
+                ? "condition 2, the fair share"
+                : againstHoldOfQueue(function, worker, 0);
+    }
+
+    /**
+     * @param arriving 1 if the only request in the queue is not in the real one's yet, else 0.
+     */
+    private String againstHoldOfGrant(final Box box, final int arriving) {
+        final Function function = box.function;
+        if (box.token == 0
+                || !box.held.isEmpty()
+                || !isSaturated(function, box.worker, LoadRules.GRANT_LOAD)) {
+            return "condition 1, the load";
+        }
+        return hasFairShare(function, slots(function), 1)
+                ? againstHoldOfQueue(function, box.worker, arriving)
+                : "condition 2, the fair share";
+    }
+
+    private String againstHoldOfQueue(
+            final Function function, final Worker worker, final int arriving) {
+        final Invocation head = function.head(cell.isStanding(function));
+        final List<Invocation> queue = function.queues.get(head.priority);
+        return isPatient(head)
+                ? againstWait(queue.get(queue.size() - 1), worker, slots(function), arriving)
+                : "condition 7, the request";
+    }
+
+    private String againstWait(
+            final Invocation newest, final Worker worker, final long slots, final int arriving) {
+        final Function function = newest.function;
+        final long queued = function.queued() - arriving;
+        final long sharedNs =
+                function.soloNs / CORE * NaiveLoad.callSlowdown(function, load.slowdown(worker));
+        if (!LoadRules.risksTimeout(sharedNs, function.settings.timeoutNs())
+                        && (function.soloNs >= LoadRules.LONG_CALL_NS
+                                || expectedWaitNs(function, queued, slots) >= longestWaitNs(newest))
+                || slots == 0) {
+            return "condition 3, the length of calls and wait";
+        }
+        if (LoadRules.isFilling(queued, function.settings.maxQueued())
+                || LoadRules.isFilling(
+                        cell.queued(function.tenant) - arriving, function.tenant.maxQueued)) {
+            return "condition 4, the queues";
+        }
+        if (hasStalled(function)) {
+            return STALLED;
+        }
+        if (function.cpuWaitSinceNs != 0
+                && cell.nowNs - function.cpuWaitSinceNs >= LoadRules.MEASURED_NS
+                && LoadRules.hasIdleCpu(worker.idle, worker.available)
+                && starting(function) <= cell.inFlight(function) / LoadRules.GROWTH_DIVISOR) {
+            return IMPLAUSIBLE;
+        }
+        return isPatient(newest) ? null : "condition 7, the request";
+    }
+
+    /**
+     * Whether rule 58 ends the booking as surplus.
+     *
+     * @param moreStarts starts of its function in this entry that have not been followed yet.
+     */
+    boolean isSurplus(final Invocation booking, final int moreStarts) {
+        final Function function = booking.function;
+        final Worker worker = booking.box.worker;
+        final long slots = slots(function) + moreStarts;
+        return isSaturated(function, worker, LoadRules.SURPLUS_LOAD)
+                && !LoadRules.hasIdleCpu(worker.idle, worker.available)
+                && hasFairShare(function, slots, LoadRules.SURPLUS_SHARES)
+                && cell.inFlight(function)
+                                - cell.bookings(function).filter(Invocation::isToEnd).count()
+                        > 1
+                && expectedWaitNs(function, function.queued(), slots) < longestWaitNs(booking) / 2
+                && againstWait(booking, worker, slots, 0) == null;
+    }
+
+    private boolean isSaturated(final Function function, final Worker worker, final long bound) {
+        return function.share > 0
+                && worker.available > 0
+                && load.demand(worker) * CORE >= bound * worker.available;
+    }
+
+    private boolean hasFairShare(final Function function, final long slots, final int times) {
+        final long tenants =
+                cell.tenants.values().stream()
+                        .filter(t -> t == function.tenant || cell.inFlight(t) > 0)
+                        .count();
+        final long functions =
+                function.tenant.functions.stream()
+                        .filter(f -> f == function || cell.inFlight(f) > 0)
+                        .count();
+        return slots * function.share
+                >= times * Math.max(CORE, load.fleetAvailable() / tenants / functions);
+    }
+
+    private long slots(final Function function) {
+        return cell.inFlight(function) + starting(function);
+    }
+
+    private static long starting(final Function function) {
+        return NaiveState.count(function.boxes, SandboxState.STARTING);
+    }
+
+    private static long expectedWaitNs(
+            final Function function, final long queued, final long slots) {
+        return (1 + queued / Math.max(1, slots))
+                * (Math.max(0, function.averageRunNs) + LoadRules.HANDOVER_NS);
+    }
+
+    private long longestWaitNs(final Invocation one) {
+        return LoadRules.longestWaitNs(
+                one.deadlineAtNs - one.arrivedNs, cell.policy.standingQueueNs());
+    }
+
+    private boolean hasStalled(final Function function) {
+        return function.cpuWaitSinceNs != 0
+                && cell.nowNs - function.progressNs
+                        > LoadRules.stallNs(
+                                Math.max(0, function.averageRunNs),
+                                function.averageStartNs,
+                                cell.bookings(function).findAny().isPresent());
+    }
+
+    private static boolean isPatient(final Invocation one) {
+        return !one.mayBook || one.mayWait || one.holdsCalls;
+    }
+
+    // ---- what the real one does
+
+    /** Before a grant is followed. */
+    void checkGrant(final Box box, final boolean isArrival) {
+        checkPassed(box.function, againstHoldOfGrant(box, isArrival ? 1 : 0), "gets a sandbox");
+    }
+
+    /** Before a start for a waiting call is followed. */
+    void checkStart(final Function function, final Worker worker) {
+        checkPassed(function, againstHoldOfStart(function, worker), "gets a start");
+    }
+
+    private void checkPassed(final Function function, final String objection, final String what) {
+        if (objection == null) {
+            throw new CheckFailure(
+                    function.settings.name() + " " + what + " though it is to wait for CPU");
+        }
+        final boolean isWayOut = objection.equals(STALLED) || objection.equals(IMPLAUSIBLE);
+        if (isWayOut && function.countedWaitNs != function.cpuWaitSinceNs) {
+            function.countedWaitNs = function.cpuWaitSinceNs;
+            cell.count.accept(
+                    objection.equals(STALLED) ? LoadEvent.STALLS : LoadEvent.WRONG_PREDICTIONS);
+        }
+    }
+
+    /** The command is applied, and none of the grants and starts that follow it. */
+    void begin() {
+        objections.clear();
+        for (final Function function : cell.functions.values()) {
+            if (cell.after.load().isHeld(function.id)) {
+                objections.put(function, "no worker");
+            }
+        }
+    }
+
+    /** The real one may have decided to hold a queue at this point of the entry. */
+    void look() {
+        objections.keySet().removeIf(this::mayBeHeld);
+    }
+
+    private boolean mayBeHeld(final Function function) {
+        if (function.queued() == 0) {
+            return false;
+        }
+        if (!load.isClear) {
+            return true;
+        }
+        final List<Box> warm =
+                new ArrayList<>(
+                        choices.warm(function, function.head(cell.isStanding(function)).zone));
+        cell.stoppedIdle.stream().filter(box -> box.function == function).forEach(warm::add);
+        final List<String> all = new ArrayList<>();
+        warm.forEach(box -> all.add(againstHoldOfGrant(box, 0)));
+        choices.forStart(function).forEach(worker -> all.add(againstHoldOfStart(function, worker)));
+        if (!all.contains(null)) {
+            all.stream()
+                    .max(String::compareTo)
+                    .ifPresent(furthest -> objections.put(function, furthest));
+        }
+        return all.contains(null);
+    }
+
+    /** After the entry. A tenant at its limit is not served, so its holds are not renewed. */
+    void checkHolds() {
+        look();
+        for (final Function function : cell.functions.values()) {
+            final LiveLoad.Wait wait = cell.after.load().waits().get(function.id);
+            followWait(function, wait);
+            final String objection = objections.get(function);
+            final boolean isHeld = wait != null && wait.isHeld();
+            if (isHeld && objection == null) {
+                function.heldUntilNs = cell.nowNs + LoadRules.RETRY_NS;
+            } else if (!isHeld) {
+                function.heldUntilNs = 0;
+            } else if (cell.nowNs >= function.heldUntilNs
+                    && cell.inFlight(function.tenant) < function.tenant.limit) {
+                throw new CheckFailure(
+                        function.settings.name() + " waits for CPU against " + objection);
+            }
+        }
+    }
+
+    private void followWait(final Function function, final LiveLoad.Wait wait) {
+        final long sinceNs = wait == null ? 0 : wait.sinceNs();
+        if (function.cpuWaitSinceNs == 0 && sinceNs == cell.nowNs && function.queued() > 0) {
+            function.cpuWaitSinceNs = sinceNs;
+            function.progressNs = sinceNs;
+        }
+        if (function.cpuWaitSinceNs != sinceNs) {
+            throw new CheckFailure(
+                    function.settings.name()
+                            + " has waited for CPU since "
+                            + function.cpuWaitSinceNs
+                            + " and not "
+                            + sinceNs);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.berth.simulation.twin;
+
+import static io.berth.simulation.twin.Reconciler.check;
+
+import io.berth.schemas.protocol.KeepAlivePolicy;
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.simulation.Call;
+import io.berth.simulation.LoadEvent;
+import io.berth.simulation.twin.NaiveRecords.Box;
+import io.berth.simulation.twin.NaiveRecords.Function;
+import io.berth.simulation.twin.NaiveRecords.Worker;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Follows the starts of the real one into the twin, if the rules allow them. */
+final class StartFollower {
+    private final NaiveCell cell;
+    private final NaiveGate gate;
+    private final MoveFollower moves;
+    private final Choices choices;
+    private final Map<Function, Integer> queuedBefore = new HashMap<>();
+    private final Set<Function> started = new LinkedHashSet<>();
+
+    StartFollower(final NaiveCell cell, final NaiveGate gate, final MoveFollower moves) {
+        this.cell = cell;
+        this.gate = gate;
+        this.moves = moves;
+        choices = new Choices(cell);
+    }
+
+    /** The command is applied, and none of the grants and starts that follow it. */
+    void begin() {
+        started.clear();
+        queuedBefore.clear();
+        cell.functions.values().forEach(f -> queuedBefore.put(f, f.queued()));
+    }
+
+    /** All starts of the entry have been followed. */
+    void end() {
+        started.forEach(function -> checkStarts(function, queuedBefore.get(function)));
+    }
+
+    /**
+     * @param isForArrival whether the request of this entry has not been answered yet.
+     */
+    void follow(final Call start, final boolean isForArrival) {
+        final Worker worker = cell.workers.get(start.number("workerId"));
+        final Function function = cell.functions.get(start.number("functionId"));
+        check(function != null && !function.deleted, "start of an unknown function", start);
+        check(worker.isActive(), "start on a worker that is not ACTIVE", start);
+        check(function.version == start.number("functionVersion"), "start of a version", start);
+        check(function.perSandbox == start.number("sandboxSlots"), "start with slots", start);
+        check(cell.carriesLabels(worker, function), "start without the labels", start);
+        check(!cell.isBarred(worker, function), "start on a faulty worker", start);
+        check(
+                cell.hasRoom(worker, function) && cell.isBelowMostStarts(worker, function),
+                "start where it does not fit",
+                start);
+        check(
+                !cell.load.isClear || cell.fits(worker, function),
+                "start beside others that take the CPUs",
+                start);
+        check(function.backoffUntilNs <= cell.nowNs, "start in the back-off", start);
+        checkNotAvoided(worker, function, start);
+        final String noMove = moves.objection(function, worker);
+        checkCause(function, worker, noMove, isForArrival);
+        if (cell.load.isClear) {
+            checkChoice(function, worker, noMove == null);
+        }
+        if (noMove != null) {
+            started.add(function);
+        }
+        gate.look();
+        payStart(function, start, noMove == null);
+        cell.start(
+                new Box(
+                        start.number("sandboxId"),
+                        function,
+                        worker,
+                        start.number("commandNumber"),
+                        cell.nowNs));
+    }
+
+    /** A start that is neither provisioned nor ahead is for a waiting call, or a move. */
+    private void checkCause(
+            final Function function,
+            final Worker worker,
+            final String noMove,
+            final boolean isForArrival) {
+        if (isAhead(function)
+                || cell.allocated(function) < function.settings.provisionedConcurrency()
+                || !cell.load.isClear) {
+            return;
+        }
+        if (function.queued() == 0) {
+            check(noMove == null, "a start for which no call waits is no move", noMove);
+            moves.started(function);
+        } else if (noMove != null && !isForArrival) {
+            gate.checkStart(function, worker);
+        }
+    }
+
+    private void checkChoice(
+            final Function function, final Worker worker, final boolean mayBeMove) {
+        check(
+                choices.isBestForStart(worker, function, mayBeMove),
+                "start on a loaded worker, though a better one fits",
+                worker.name);
+        check(
+                mayBeMove || !choices.overridesPolicy(worker, function),
+                "start against the policy, whose worker has a free core",
+                worker.name);
+        if (!cell.load.hasFreeCore(worker)) {
+            cell.count.accept(LoadEvent.STARTS_WITHOUT_FREE_CORE);
+        }
+    }
+
+    private boolean isAhead(final Function function) {
+        return cell.policy.keepAlive() == KeepAlivePolicy.HISTOGRAM
+                && function.boxes.stream().noneMatch(Box::isOfUse);
+    }
+
+    /** A suspect worker, and the one of the function's last failure, come last. */
+    private void checkNotAvoided(final Worker worker, final Function function, final Call start) {
+        if (cell.isSuspect(worker, function) || function.failures.last == worker) {
+            check(
+                    cell.workers.values().stream()
+                            .noneMatch(
+                                    w ->
+                                            w != worker
+                                                    && !cell.isSuspect(w, function)
+                                                    && cell.fits(w, function)),
+                    "start where others have failed, though it fits elsewhere",
+                    start);
+        }
+        if (cell.isSuspect(worker, function)
+                && cell.level >= LoadRules.LEVEL
+                && cell.load.isClear) {
+            check(
+                    !cell.surelyAwaitsHealthy(function),
+                    "start on a suspect worker, though a healthy one will have room",
+                    start);
+        }
+    }
+
+    private void payStart(final Function function, final Call start, final boolean mayBeMove) {
+        final long allocated = cell.allocated(function);
+        if (isAhead(function)) {
+            function.scaleUp.perhapsTake(cell.nowNs);
+            function.provision.perhapsTake(cell.nowNs);
+        } else if (allocated >= function.settings.provisionedConcurrency()) {
+            check(function.scaleUp.canHaveOne(cell.nowNs), "start above the scale-up rate", start);
+            function.scaleUp.take(cell.nowNs);
+        } else if (function.queued() == 0 && !mayBeMove) {
+            check(function.provision.canHaveOne(cell.nowNs), "start ahead above its rate", start);
+            function.provision.take(cell.nowNs);
+        } else {
+            check(
+                    function.scaleUp.canHaveOne(cell.nowNs)
+                            || function.provision.canHaveOne(cell.nowNs),
+                    "start above both rates",
+                    start);
+            function.scaleUp.perhapsTake(cell.nowNs);
+            function.provision.perhapsTake(cell.nowNs);
+        }
+    }
+
+    private void checkStarts(final Function function, final int queuedBefore) {
+        final long starting =
+                function.boxes.stream()
+                        .filter(b -> b.is(SandboxState.STARTING) && !b.isStale())
+                        .filter(b -> !b.worker.isDraining())
+                        .count();
+        final int ahead = cell.policy.keepAlive() == KeepAlivePolicy.HISTOGRAM ? 1 : 0;
+        check(
+                starting
+                        <= (queuedBefore + function.perSandbox - 1) / function.perSandbox
+                                + ahead
+                                + function.settings.provisionedConcurrency(),
+                "more starts in flight than invocations waiting",
+                function.id);
+    }
+}

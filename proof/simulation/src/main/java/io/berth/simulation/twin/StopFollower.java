@@ -1,0 +1,186 @@
+package io.berth.simulation.twin;
+
+import static io.berth.simulation.twin.Reconciler.check;
+
+import io.berth.schemas.protocol.KeepAlivePolicy;
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.simulation.LoadEvent;
+import io.berth.simulation.twin.NaiveRecords.Box;
+import io.berth.simulation.twin.NaiveRecords.Function;
+import io.berth.simulation.twin.NaiveRecords.Worker;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Follows the stops of idle sandboxes into the twin, and judges those that made room. */
+final class StopFollower {
+    /** Of the real one's integers. */
+    private static final double WORTH_TOLERANCE = 1e-3;
+
+    private final NaiveCell cell;
+    private final MoveFollower moves;
+    private final Map<Function, Long> allocatedBefore = new HashMap<>();
+    private final List<Box> expired = new ArrayList<>();
+    private final List<Box> evicted = new ArrayList<>();
+
+    /** The functions for which room may have been made. */
+    private List<Function> claimants;
+
+    /** The workers that had a free core before the grants and starts of the entry. */
+    private List<Worker> free;
+
+    StopFollower(final NaiveCell cell, final MoveFollower moves) {
+        this.cell = cell;
+        this.moves = moves;
+    }
+
+    /** Counts what is provisioned, as what a dead worker had counts until it is swept up. */
+    void beginEntry() {
+        allocatedBefore.clear();
+        expired.clear();
+        evicted.clear();
+        cell.stoppedIdle.clear();
+        for (final Function function : cell.functions.values()) {
+            if (function.settings.provisionedConcurrency() > 0) {
+                allocatedBefore.put(function, cell.allocated(function));
+            }
+        }
+    }
+
+    /** Whether room is of use to it: a call waits, or it misses what is provisioned. */
+    boolean isShort(final Function function) {
+        return function.queued() > 0
+                || cell.allocated(function) < function.settings.provisionedConcurrency();
+    }
+
+    /**
+     * An idle sandbox may be stopped to make room, because its function has moved on, because its
+     * worker is drained, or because it has been idle for long; what is provisioned stays.
+     *
+     * @param refused the function of a request that was rejected for want of room, or null.
+     */
+    void follow(final Function refused) {
+        for (final Box box : cell.boxes.values()) {
+            if (box.is(SandboxState.IDLE) && cell.realState(box) == SandboxState.STOPPING) {
+                cell.stoppedIdle.add(box);
+            }
+        }
+        if (cell.stoppedIdle.isEmpty()) {
+            return;
+        }
+        claimants =
+                cell.functions.values().stream().filter(f -> f == refused || isShort(f)).toList();
+        free = cell.workers.values().stream().filter(cell.load::hasFreeCore).toList();
+        for (final Box box : cell.stoppedIdle) {
+            if (!box.isStale() && !box.worker.isDraining()) {
+                final int provisioned = box.function.settings.provisionedConcurrency();
+                check(
+                        provisioned == 0
+                                || Math.max(
+                                                cell.allocated(box.function)
+                                                        + newStarts(box.function),
+                                                allocatedBefore.getOrDefault(box.function, 0L))
+                                        > provisioned,
+                        "stopped although it is provisioned",
+                        box.id);
+                (isOver(box) ? expired : evicted).add(box);
+            }
+            cell.stop(box);
+        }
+    }
+
+    private long newStarts(final Function function) {
+        return cell.after.sandboxes().values().stream()
+                .filter(
+                        one ->
+                                one.functionId() == function.id
+                                        && !cell.boxes.containsKey(one.sandboxId()))
+                .count();
+    }
+
+    /** The grants and starts of the entry have been followed. */
+    void judge(final boolean isContended) {
+        expired.forEach(
+                box ->
+                        box.worker.isClockUnclear |=
+                                !claimants.isEmpty() || moves.isRoomWantedOn(box.worker));
+        evicted.forEach(this::checkWorker);
+        noteEvictions(isContended);
+    }
+
+    private void checkWorker(final Box box) {
+        final boolean isForMove =
+                moves.isRoomWantedOn(box.worker)
+                        && (free.contains(box.worker) || !cell.load.isClear);
+        check(isForMove || !claimants.isEmpty(), "an idle sandbox is stopped for nobody", box.id);
+        if (claimants.isEmpty()) {
+            cell.count.accept(LoadEvent.MOVING_EVICTIONS);
+        }
+        if (isForMove
+                || cell.level < LoadRules.LEVEL
+                || !cell.load.isClear
+                || !cell.recalledFree.isEmpty()) {
+            return;
+        }
+        check(
+                !claimants.stream().allMatch(f -> cell.isBarred(box.worker, f)),
+                "evicted on a faulty worker",
+                box.id);
+        check(
+                !claimants.stream()
+                        .allMatch(
+                                f -> cell.isSuspect(box.worker, f) && cell.surelyAwaitsHealthy(f)),
+                "evicted on a suspect worker, though a healthy one will have room",
+                box.id);
+        check(
+                free.contains(box.worker)
+                        || !claimants.stream()
+                                .allMatch(
+                                        f ->
+                                                cell.healthy(f)
+                                                        .anyMatch(
+                                                                w ->
+                                                                        cell.load.hasFreeCore(w)
+                                                                                && cell
+                                                                                        .surelyMakesRoom(
+                                                                                                w,
+                                                                                                f))),
+                "evicted on a loaded worker, though one with a free core can make room",
+                box.id);
+    }
+
+    /** Whether its time may be over where the real one chooses how long that is. */
+    private boolean isOver(final Box box) {
+        final boolean isLast =
+                cell.policy.keepAlive() == KeepAlivePolicy.HISTOGRAM
+                        && box.function.queued() == 0
+                        && cell.inFlight(box.function) == 0;
+        return isLast
+                || (box.isChosen || box.function.wasProvisioned)
+                        && cell.nowNs >= box.sinceNs + box.function.settings.keepAliveNs();
+    }
+
+    private void noteEvictions(final boolean isContended) {
+        for (final Box box : evicted) {
+            final Worker worker = box.worker;
+            if (!isContended
+                    && !worker.isClockUnclear
+                    && !box.function.wasProvisioned
+                    && !cell.recalledFree.contains(box)) {
+                for (final Box left : worker.boxes.values()) {
+                    check(
+                            !left.is(SandboxState.IDLE)
+                                    || left.function.wasProvisioned
+                                    || box.worth
+                                            <= left.worth * (1 + WORTH_TOLERANCE) + WORTH_TOLERANCE,
+                            "evicted before one of less worth",
+                            box.id + " at " + box.worth + ", left at " + left.worth);
+                }
+            }
+        }
+        for (final Box box : evicted) {
+            box.worker.clock = Math.max(box.worker.clock, box.worth);
+        }
+    }
+}
