@@ -57,6 +57,16 @@ final class MutantScenarios {
         histories.put("a run past its time limit beside another", this::sharedSandbox);
         BookingScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> booked(name)));
         TransferScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> transfer(name)));
+        LoadScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> load(name)));
+    }
+
+    private void load(final String name) {
+        final LoadScenarios scenarios = new LoadScenarios(tampering);
+        try {
+            scenarios.run(name);
+        } finally {
+            scenario = scenarios.scenario();
+        }
     }
 
     private void transfer(final String name) {

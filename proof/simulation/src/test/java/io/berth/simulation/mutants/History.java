@@ -24,6 +24,11 @@ record History(String scenario, long seed, int entries, boolean asksTwin) {
         return new History(name, 7, 0, false);
     }
 
+    /** A directed history in which the naive twin is asked beside the checkers. */
+    static History judged(final String name) {
+        return scenario(name).withTwin();
+    }
+
     /** The same, and the naive twin is asked beside the checkers. */
     History withTwin() {
         return new History(scenario, seed, entries, true);

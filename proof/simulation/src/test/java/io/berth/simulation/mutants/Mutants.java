@@ -18,7 +18,9 @@ final class Mutants {
                         BookingMutants.all(),
                         TransferMutants.all(),
                         SharingMutants.all(),
-                        VersionMutants.all())
+                        VersionMutants.all(),
+                        LoadMutants.all(),
+                        CpuWaitMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,0 +1,212 @@
+package io.berth.simulation.mutants;
+
+import static io.berth.simulation.mutants.History.besideTwin;
+import static io.berth.simulation.mutants.History.judged;
+import static io.berth.simulation.mutants.Mutant.ofClient;
+import static io.berth.simulation.mutants.Mutant.ofHeart;
+import static io.berth.simulation.mutants.Mutant.ofWorker;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Mistakes in the reports of load and the choices that use them: rules 55, 56 and 59. */
+final class LoadMutants {
+    private LoadMutants() {}
+
+    private static final List<Mutant> OF_REPORTS =
+            List.of(
+                    ofWorker(
+                            "reports load below level 3",
+                            "55",
+                            "PulseSender",
+                            "&& ack.featureLevel() >= LOAD_LEVEL;",
+                            "|| true;",
+                            "or at level 2",
+                            judged("a level that is raised")),
+                    ofWorker(
+                            "reports as often as its host changes",
+                            "55",
+                            "PulseSender",
+                            "(isUnknown || nowNs - sentNs >= MIN_INTERVAL_NS)",
+                            "true",
+                            "reports its load again",
+                            judged("an idle worker beside other programs")),
+                    ofWorker(
+                            "does not repeat a lost report",
+                            "55",
+                            "PulseSender",
+                            "unconfirmedPulse != 0 || hasChanged()",
+                            "hasChanged()",
+                            "the load to be right",
+                            judged("a report that is lost")),
+                    ofWorker(
+                            "sends extra pulses while it is idle",
+                            "55",
+                            "PulseSender",
+                            "hasNews && (isBusy || load.haveBookingsChanged)",
+                            "hasNews",
+                            "sends extra pulses",
+                            judged("an idle worker beside other programs")),
+                    ofWorker(
+                            "takes waiting for a CPU for blocking",
+                            "55",
+                            "FunctionUse",
+                            "sampledWaitNs += waitNs;",
+                            "",
+                            "sandboxes for three cores|no call waits for CPU",
+                            judged("more callers than CPUs")),
+                    ofWorker(
+                            "answers every caller with its load",
+                            "56",
+                            "ResultStore",
+                            "downgrade.to(result.callerVersion,",
+                            "downgrade.to(3,",
+                            "gets a message of version 3",
+                            judged("a client of release 0.2 on one core")),
+                    ofHeart(
+                            "keeps the charge of a call that has ended",
+                            "55",
+                            "WorkerLoads",
+                            "charge(invocation, worker, 0);",
+                            "",
+                            "the load of",
+                            judged("a held function that blocks unmeasured")),
+                    ofHeart(
+                            "adds a report to its estimate for bookings",
+                            "55",
+                            "WorkerLoads",
+                            "bounded(report.bookedDemand,",
+                            "bounded(report.bookedDemand + demand(worker),",
+                            "the load of",
+                            judged("a booking whose worker loses its CPU")),
+                    ofHeart(
+                            "keeps old charges after a new share",
+                            "55",
+                            "WorkerLoads",
+                            "recharge(function, share); core",
+                            "core",
+                            "the load of",
+                            judged("a held function that blocks unmeasured")),
+                    ofHeart(
+                            "believes more available CPU than cores",
+                            "55",
+                            "WorkerLoads",
+                            "bounded(report.availableCpu, cores)",
+                            "bounded(report.availableCpu, CpuLoad.MAX_CORES)",
+                            "the load of",
+                            besideTwin(64)));
+
+    private static final List<Mutant> OF_CHOICES =
+            List.of(
+                    ofHeart(
+                            "grants the newest sandbox whatever its load",
+                            "56",
+                            "WarmPool",
+                            "if (CpuLoad.isFree(slowdownOf(preferred))) {",
+                            "if (preferred != NONE) {",
+                            "not the least loaded",
+                            judged("a booking whose worker loses its CPU")),
+                    ofHeart(
+                            "leaves the newest sandbox for any lower load",
+                            "56",
+                            "WarmPool",
+                            "CpuLoad.isClearlyLower(slowdown, lowest)",
+                            "slowdown <= lowest",
+                            "not the most recently used",
+                            judged("idle sandboxes on a saturated worker")),
+                    ofHeart(
+                            "starts where the policy says whatever the load",
+                            "56",
+                            "WorkerChoice",
+                            "if (CpuLoad.isFree(lowest)) { return chosen; }",
+                            "if (lowest > 0) { return chosen; }",
+                            "start on a loaded worker",
+                            judged("a slow worker beside a fast one")),
+                    ofHeart(
+                            "ignores the speed of workers",
+                            "56",
+                            "WorkerLoads",
+                            "if (speed == 0 ||",
+                            "if (speed >= 0 ||",
+                            "start on a loaded worker",
+                            judged("a slow worker beside a fast one")),
+                    ofHeart(
+                            "evicts where least is lost whatever the load",
+                            "56",
+                            "Eviction",
+                            "return hasFreeCore; }",
+                            "return !hasFreeCore; }",
+                            "evicted on a loaded worker",
+                            judged("two full workers of which one is loaded")),
+                    ofClient(
+                            "uses the newest booking whatever its load",
+                            "56",
+                            "BookingPool",
+                            "best = other;",
+                            "",
+                            "share a core",
+                            judged("bursts over bookings on two workers")),
+                    ofClient(
+                            "does not count the runs that it has sent",
+                            "56",
+                            "WorkerLoad",
+                            "demand += share;",
+                            "",
+                            "share a core",
+                            judged("bursts over bookings on two workers")),
+                    ofClient(
+                            "asks a worker of release 0.2 for its load",
+                            "56",
+                            "Placement",
+                            "? loadVersion : 1;",
+                            "? loadVersion : loadVersion;",
+                            "worker-1 gets a message of version 3",
+                            judged("a level that is raised")));
+
+    private static final List<Mutant> OF_STARTS =
+            List.of(
+                    ofHeart(
+                            "starts more than the CPUs can take",
+                            "59",
+                            "state/Candidates",
+                            "(available == 0 ||",
+                            "(available >= 0 ||",
+                            "start beside others",
+                            judged("a client of release 0.2 on one core")),
+                    ofHeart(
+                            "rejects a call that lacks only a start slot",
+                            "59",
+                            "RequestHandler",
+                            "|| core.starts.choice.lacksOnlyStartSlot(function)",
+                            "",
+                            "only a start slot lacks",
+                            judged("cold functions together")),
+                    ofHeart(
+                            "starts on a faulty worker beside a healthy one",
+                            "59",
+                            "StartFailures",
+                            "state.cpu.faulty() < state.candidates.size()",
+                            "false",
+                            "start on a faulty worker",
+                            judged("a faulty worker beside a full one")),
+                    ofHeart(
+                            "starts on a suspect worker instead of waiting",
+                            "59",
+                            "WorkerChoice",
+                            "|| !awaitsHealthyWorker(function)",
+                            "|| true",
+                            "start on a suspect worker",
+                            judged("a suspect worker beside a full one")),
+                    ofHeart(
+                            "evicts on a suspect worker beside a healthy one",
+                            "59",
+                            "Eviction",
+                            "avoidsSuspects ? Scope.HEALTHY : Scope.ALL",
+                            "Scope.ALL",
+                            "no room is made",
+                            judged("a suspect worker beside a full one")));
+
+    static List<Mutant> all() {
+        return Stream.of(OF_REPORTS, OF_CHOICES, OF_STARTS).flatMap(List::stream).toList();
+    }
+}
