@@ -77,6 +77,11 @@ public final class NodeUnderTest implements EgressSessions {
         open.add(sessionId);
     }
 
+    /** The session announces the newest version that it reads. */
+    public void announce(final long sessionId, final int version) {
+        publisher.onPeerVersion(sessionId, version);
+    }
+
     public void close(final long sessionId) {
         open.remove(sessionId);
         publisher.onSessionClosed(sessionId);

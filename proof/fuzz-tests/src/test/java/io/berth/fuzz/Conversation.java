@@ -12,9 +12,16 @@ final class Conversation {
 
     private final MessageCatalog catalog;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private int form;
 
     Conversation(final MessageCatalog catalog) {
         this.catalog = catalog;
+    }
+
+    /** The messages from here on have the form of version 2. */
+    Conversation inFormerVersion() {
+        form = MessageMaker.FORMER_VERSION;
+        return this;
     }
 
     Conversation step(final int... values) {
@@ -42,7 +49,7 @@ final class Conversation {
             final int picks,
             final Object... changes) {
         final MessageType type = of.byName(name);
-        step(what, type.templateId(), picks, changes.length / 2);
+        step(what, type.templateId(), picks, changes.length / 2 | form);
         for (int i = 0; i < changes.length; i += 2) {
             step(place(type, (String) changes[i]), MessageMaker.edge((Integer) changes[i + 1]));
         }

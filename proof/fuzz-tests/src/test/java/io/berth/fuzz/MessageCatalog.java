@@ -81,6 +81,16 @@ final class MessageCatalog {
                 }) {
             VALUES.put(time, second);
         }
+        VALUES.put("featureLevel", 3L);
+        for (final String core : new String[] {"cores", "availableCpu", "cpuShare", "speed"}) {
+            VALUES.put(core, 1_000L);
+        }
+        for (final String none :
+                new String[] {"idleCpu", "bookedDemand", "startDemand", "faulty"}) {
+            VALUES.put(none, 0L);
+        }
+        VALUES.put("cpuNs", second / 100);
+        VALUES.put("runNs", second / 100);
         VALUES.put("kind", 2L);
         VALUES.put("state", 2L);
         VALUES.put("end", 3L);

@@ -1,10 +1,15 @@
 package io.berth.fuzz;
 
+import io.berth.wire.Downgrade;
+import io.berth.wire.StructureCheck;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Makes one message of a schema out of the next steps of an input. */
 final class MessageMaker {
+    /** Beside the number of changes: the message has the form of version 2. */
+    static final int FORMER_VERSION = 0x80;
+
     private static final int RAW = 0;
     private static final int MAX_PATCHES = 7;
     private static final int MAX_RAW = 4_096;
@@ -46,10 +51,15 @@ final class MessageMaker {
 
     private final MessageCatalog catalog;
     private final Echo echo;
+    private final StructureCheck structure;
 
     MessageMaker(final MessageCatalog catalog, final Echo echo) {
         this.catalog = catalog;
         this.echo = echo;
+        structure =
+                catalog == MessageCatalog.PAYLOAD
+                        ? StructureCheck.payload()
+                        : StructureCheck.protocol();
     }
 
     /**
@@ -64,11 +74,20 @@ final class MessageMaker {
         }
         byte[] message = type.example().clone();
         echo.into(type, message, steps.u8());
-        final int patches = steps.u8() & MAX_PATCHES;
+        final int how = steps.u8();
+        final int patches = how & MAX_PATCHES;
         for (int i = 0; i < patches; i++) {
             message = change(type, message, steps);
         }
-        return message;
+        return (how & FORMER_VERSION) == 0 ? message : inFormerVersion(message);
+    }
+
+    /** A sound message that has grown loses what version 3 has appended. */
+    private byte[] inFormerVersion(final byte[] message) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(message);
+        final boolean isSound = structure.check(buffer, 0, message.length) == StructureCheck.OK;
+        final int length = isSound ? new Downgrade(structure).to(2, buffer, message.length) : 0;
+        return length == 0 ? message : Arrays.copyOf(message, length);
     }
 
     /**
@@ -81,6 +100,11 @@ final class MessageMaker {
             }
         }
         throw new IllegalArgumentException("no change to " + value);
+    }
+
+    /** The value that the next step names. */
+    static long nextEdge(final Steps steps) {
+        return EDGES[steps.u8() % EDGES.length];
     }
 
     private static byte[] change(final MessageType type, final byte[] message, final Steps steps) {

@@ -2,6 +2,7 @@ package io.berth.fuzz;
 
 import io.berth.cluster.IngressAdapter;
 import io.berth.cluster.NodeUnderTest;
+import io.berth.placement.LoadVisitor;
 import io.berth.placement.OperatorRequests.InitialiseCell;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
@@ -98,11 +99,17 @@ final class Node {
 
     void message(final long sessionId, final byte[] message) {
         node.open(sessionId);
+        node.announce(sessionId, versionOf(sessionId));
         timestampNs += MS;
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[message.length + 16]);
         buffer.putBytes(8, message);
         ingress.onMessage(timestampNs, sessionId, sessionId & 1, buffer, 8, message.length);
         settle();
+    }
+
+    /** Sessions 1 to 4 read the versions 1, 3, 3 and 2. */
+    private static int versionOf(final long sessionId) {
+        return sessionId == 1 ? 1 : sessionId == 4 ? 2 : 3;
     }
 
     void closeSession(final long sessionId) {
@@ -178,6 +185,29 @@ final class Node {
         Findings.check(violation == null, violation);
     }
 
+    /** Whether a call is charged to some worker's CPUs. */
+    boolean hasDemand() {
+        final long[] sum = {0};
+        machine.forEachLoad(
+                new LoadVisitor() {
+                    @Override
+                    public void onWorker(
+                            final long workerId,
+                            final int available,
+                            final boolean isFaulty,
+                            final long calls,
+                            final long bookings,
+                            final long starts) {
+                        sum[0] += calls;
+                    }
+
+                    @Override
+                    public void onCpuWait(
+                            final long functionId, final long sinceNs, final boolean isHeld) {}
+                });
+        return sum[0] > 0;
+    }
+
     private void settle() {
         final long armed = node.settle();
         timerId = armed == Long.MIN_VALUE ? timerId : armed;
@@ -186,7 +216,8 @@ final class Node {
 
     private void onEgress(
             final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-        final int code = StructureCheck.protocol().check(buffer, offset, length);
+        final int code =
+                StructureCheck.protocol().check(buffer, offset, length, versionOf(sessionId));
         Findings.check(
                 code == StructureCheck.OK,
                 "an answer of the node is " + StructureCheck.describe(code));

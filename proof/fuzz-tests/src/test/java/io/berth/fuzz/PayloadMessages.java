@@ -27,7 +27,7 @@ final class PayloadMessages {
             put(
                     buffer,
                     block + ResultEncoder.checksumEncodingOffset(),
-                    block + ResultDecoder.BLOCK_LENGTH);
+                    block + (int) MessageType.get(buffer, 0, 2));
         } else if (templateId == RunDecoder.TEMPLATE_ID) {
             final int body = block + RunDecoder.BLOCK_LENGTH;
             put(buffer, block + RunEncoder.checksumEncodingOffset(), body);

@@ -79,6 +79,11 @@ final class Seeds {
         final List<byte[]> seeds = new ArrayList<>();
         for (final String name : OPERATOR_ANSWERS) {
             seeds.add(prefixed(0, MessageCatalog.PROTOCOL.byName(name).example()));
+            seeds.add(
+                    new Conversation(MessageCatalog.PROTOCOL)
+                            .inFormerVersion()
+                            .message(1, name, Conversation.PLAIN)
+                            .input());
         }
         return seeds;
     }
@@ -113,8 +118,25 @@ final class Seeds {
                 WORKER, "WorkerEvents", 0b11_01_01_01, "kind", kind, "pulseNumber", 8);
     }
 
-    private static Conversation placed() {
+    static Conversation placed() {
         return started(invoked(met()));
+    }
+
+    /** The worker has little CPU, the function computes, and a second call comes. */
+    static Conversation loaded(final Conversation placed) {
+        return placed.message(
+                        WORKER,
+                        "WorkerPulse",
+                        Conversation.NEWEST,
+                        "cores",
+                        256,
+                        "cpuNs",
+                        1_000_000,
+                        "runNs",
+                        1_000_000,
+                        "faulty",
+                        0)
+                .message(CLIENT, "Invoke", 0b00_01_00_01, "flags", 1, "requestSlot", 1);
     }
 
     static List<byte[]> node() {
@@ -153,6 +175,8 @@ final class Seeds {
             all.message(OPERATOR, name, Conversation.NEWEST);
         }
         seeds.add(all.input());
+        seeds.add(events(loaded(placed()), 4).step(RELOAD, SILENCE).input());
+        seeds.add(loaded(placed().inFormerVersion()).step(RELOAD).input());
         final Conversation provisioned =
                 met().message(
                                 OPERATOR,
@@ -195,6 +219,10 @@ final class Seeds {
         final Conversation run = run(egress);
         seeds.add(run.input());
         seeds.add(
+                run(new Conversation(MessageCatalog.PROTOCOL).inFormerVersion(), egress)
+                        .message(MessageCatalog.PAYLOAD, answer, "Result", Conversation.NEWEST)
+                        .input());
+        seeds.add(
                 run(egress)
                         .message(MessageCatalog.PAYLOAD, answer, "Result", Conversation.NEWEST)
                         .input());
@@ -219,8 +247,11 @@ final class Seeds {
     }
 
     private static Conversation run(final int egress) {
-        return new Conversation(MessageCatalog.PROTOCOL)
-                .step(3)
+        return run(new Conversation(MessageCatalog.PROTOCOL), egress);
+    }
+
+    private static Conversation run(final Conversation empty, final int egress) {
+        return empty.step(3)
                 .message(egress, "ClientWelcome", Conversation.NEWEST, "clientId", 7)
                 .step(0, 1)
                 .message(egress, "FunctionResolved", Conversation.NEWEST, "egressNumber", 2)
@@ -232,6 +263,8 @@ final class Seeds {
     static List<byte[]> worker() {
         final List<byte[]> seeds = new ArrayList<>();
         seeds.add(begun().step(6, 3, 1, 2, 3).input());
+        seeds.add(measured(begun()));
+        seeds.add(measured(begun().inFormerVersion()));
         seeds.add(
                 begun().step(6, 0)
                         .message(MessageCatalog.PAYLOAD, 7, "ResultAck", Conversation.NEWEST)
@@ -251,7 +284,20 @@ final class Seeds {
         return seeds;
     }
 
-    private static Conversation begun() {
+    /** The worker hears the feature level, and its meter has two rounds during the run. */
+    static byte[] measured(final Conversation begun) {
+        final int core = MessageMaker.edge(1_000);
+        final int[] round = {
+            3, 0x43, WorkerTarget.METER, MessageMaker.edge(1_000_000), 0, core, core, 0, core
+        };
+        return begun.message(0x0B, "WorkerAck", Conversation.NEWEST, "egressNumber", 2)
+                .step(round)
+                .step(round)
+                .step(6, 0)
+                .input();
+    }
+
+    static Conversation begun() {
         return new Conversation(MessageCatalog.PROTOCOL)
                 .step(0)
                 .message(0x0B, "WorkerWelcome", Conversation.NEWEST)

@@ -1,5 +1,6 @@
 package io.berth.fuzz;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -16,6 +17,20 @@ class SeedsTest {
     void shouldRaiseTheCellEpochOfANode() {
         final List<byte[]> seeds = Seeds.node();
         assertTrue(NodeTarget.play(seeds.get(seeds.size() - 1)).echo.knows("raises"));
+    }
+
+    @Test
+    void shouldLearnOfDemandOnlyFromAPulseOfVersion3() {
+        assertTrue(NodeTarget.play(Seeds.loaded(Seeds.placed()).input()).hasDemand());
+        assertFalse(
+                NodeTarget.play(Seeds.loaded(Seeds.placed().inFormerVersion()).input())
+                        .hasDemand());
+    }
+
+    @Test
+    void shouldReportLoadOnlyAfterAnAcknowledgementOfVersion3() {
+        assertTrue(WorkerTarget.reports(Seeds.measured(Seeds.begun())));
+        assertFalse(WorkerTarget.reports(Seeds.measured(Seeds.begun().inFormerVersion())));
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.berth.schemas.protocol.WorkerResyncDecoder;
 import io.berth.wire.BookingMark;
 import io.berth.wire.StructureCheck;
 import io.berth.worker.protocol.HaltReason;
+import io.berth.worker.protocol.LoadListener;
 import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxRuntime;
 import io.berth.worker.protocol.WorkerOutput;
@@ -24,10 +25,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a balancer, callers and sandboxes of any mind may tell a worker, in any order. No slot runs
- * two at a time, and what is kept stays within its bounds.
+ * What a balancer, callers, sandboxes and a CPU meter of any mind may tell a worker, in any order.
+ * No slot runs two at a time, and what is kept stays within its bounds.
  */
 public final class WorkerTarget implements WorkerOutput, SandboxRuntime {
+    /** The step that is a round of the CPU meter. */
+    static final int METER = 15;
+
     private static final int MAX_STEPS = 128;
     private static final int MAX_SANDBOXES = 8;
     private static final long RESULT_BUDGET = 4_096;
@@ -48,6 +52,7 @@ public final class WorkerTarget implements WorkerOutput, SandboxRuntime {
     private long nowNs = 1_000_000_000L;
     private int refusals;
     private boolean begun;
+    private boolean hasReported;
     private boolean macIsGood = true;
 
     private WorkerTarget() {
@@ -87,6 +92,13 @@ public final class WorkerTarget implements WorkerOutput, SandboxRuntime {
         return target.begun;
     }
 
+    /** Whether a pulse has carried load. */
+    static boolean reports(final byte[] input) {
+        final WorkerTarget target = new WorkerTarget();
+        target.run(new Steps(input));
+        return target.hasReported;
+    }
+
     private void run(final Steps steps) {
         for (int i = 0; i < MAX_STEPS && steps.hasNext(); i++) {
             step(steps);
@@ -119,9 +131,24 @@ public final class WorkerTarget implements WorkerOutput, SandboxRuntime {
             case 6 -> runEnds(what >> 4, steps.bytes(steps.u8()));
             case 7, 8, 9 -> onCaller(what >> 4, caller.next(steps));
             case 10 -> macIsGood = (what & 0x10) == 0;
+            case METER -> meterSays(what >> 4, steps);
             default -> onBalancer(balancer.next(steps));
         }
         protocol.poll(nowNs);
+    }
+
+    private void meterSays(final int what, final Steps steps) {
+        final LoadListener load = protocol.load();
+        final long cpuNs = MessageMaker.nextEdge(steps);
+        final long waitNs = MessageMaker.nextEdge(steps);
+        sandboxes.keySet().forEach(id -> load.onSandboxCpu(id, cpuNs, waitNs, (what & 1) != 0));
+        load.onHostFault((what & 2) != 0);
+        load.onHostCpu(
+                nowNs,
+                (int) MessageMaker.nextEdge(steps),
+                (int) MessageMaker.nextEdge(steps),
+                (int) MessageMaker.nextEdge(steps),
+                (int) MessageMaker.nextEdge(steps));
     }
 
     private void sandboxSays(final int what) {
@@ -178,6 +205,9 @@ public final class WorkerTarget implements WorkerOutput, SandboxRuntime {
 
     @Override
     public boolean sendToBalancer(final DirectBuffer message, final int length) {
+        Findings.check(
+                StructureCheck.protocol().check(message, 0, length) == StructureCheck.OK,
+                "a message to the balancer is not sound");
         switch (header.wrap(message, 0).templateId()) {
             case WorkerHelloDecoder.TEMPLATE_ID -> {
                 final WorkerHelloDecoder hello = new WorkerHelloDecoder();
@@ -190,6 +220,7 @@ public final class WorkerTarget implements WorkerOutput, SandboxRuntime {
                 final WorkerPulseDecoder pulse = new WorkerPulseDecoder();
                 pulse.wrapAndApplyHeader(message, 0, header);
                 said(pulse.workerId(), pulse.registrationEpoch(), pulse.pulseNumber());
+                hasReported |= header.version() >= WorkerPulseDecoder.coresSinceVersion();
             }
             case WorkerEventsDecoder.TEMPLATE_ID -> {
                 final WorkerEventsDecoder events = new WorkerEventsDecoder();
