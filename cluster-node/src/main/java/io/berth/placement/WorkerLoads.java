@@ -181,8 +181,9 @@ final class WorkerLoads {
         return core.bookings.isBooking(invocation) && reports(worker);
     }
 
+    /** Only a BookingUse can show that a booking is idle, and it also names the last run. */
     private boolean mayBeRunning(final int booking) {
-        return invocations.get(booking, InvocationTable.BOOKING) == InvocationTable.UNHEARD
+        return invocations.get(booking, InvocationTable.LAST_RUN) == 0
                 || invocations.get(booking, InvocationTable.RUNNING) == 1;
     }
 

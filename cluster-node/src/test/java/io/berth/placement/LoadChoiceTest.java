@@ -127,6 +127,21 @@ class LoadChoiceTest {
     }
 
     @Test
+    void shouldNotAddUpTheEstimatesOfBookingsThatEndBeforeTheirUseIsReported() {
+        final Cell.Worker worker = fleet.worker("a", 4);
+        final long function = fleet.computing("f");
+
+        for (int i = 0; i < 3; i++) {
+            fleet.call(function, 1, LoadedCell.BOOKS);
+            assertEquals(952, fleet.demandOn(worker));
+            worker.bookingOver(WorkerEventKind.BOOKING_RUNS, fleet.placed().get(i), 0);
+            worker.bookingOver(WorkerEventKind.BOOKING_ENDED, fleet.placed().get(i), 1);
+        }
+
+        assertEquals(0, fleet.demandOn(worker));
+    }
+
+    @Test
     void shouldRestoreLoadFromASnapshot() {
         final Cell.Worker worker = fleet.worker("a", 1);
         final long function = fleet.computing("f");
