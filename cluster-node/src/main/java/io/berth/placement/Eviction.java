@@ -6,6 +6,7 @@ import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
+import io.berth.wire.CpuLoad;
 
 /**
  * Frees capacity for a start where none fits: on one worker, the idle sandboxes of least worth make
@@ -180,7 +181,7 @@ final class Eviction {
                 mayDo |= workers.get(worker, WorkerTable.MEMORY_MB) >= memoryMb;
                 if (canEvict(worker, memoryMb) && weigh(worker, memoryMb)) {
                     final boolean isBetter =
-                            best == NONE || isBetter(worker, best, bestLoss, bestMb);
+                            best == NONE || isBetter(function, worker, best, bestLoss, bestMb);
                     best = isBetter ? worker : best;
                     bestLoss = isBetter ? weighedLoss : bestLoss;
                     bestMb = isBetter ? weighedMb : bestMb;
@@ -195,14 +196,29 @@ final class Eviction {
         return evict(best, function);
     }
 
-    /** Compares the worker that was weighed last with the best so far. A free core counts first. */
+    /** Compares the worker that was weighed last with the best so far. */
     private boolean isBetter(
-            final int worker, final int best, final long bestLoss, final long bestMb) {
+            final int function,
+            final int worker,
+            final int best,
+            final long bestLoss,
+            final long bestMb) {
         final boolean hasFreeCore = core.starts.choice.hasFreeCore(worker);
-        if (hasFreeCore != core.starts.choice.hasFreeCore(best)) {
+        if (hasFreeCore != core.starts.choice.hasFreeCore(best) && needsFreeCore(function)) {
             return hasFreeCore;
         }
         return weighedLoss < bestLoss || (weighedLoss == bestLoss && weighedMb > bestMb);
+    }
+
+    /**
+     * Passing over a loaded worker evicts more valuable sandboxes, which are soon started again.
+     * That pays only for a call that computes for longer than a start takes, or that may do so.
+     */
+    private boolean needsFreeCore(final int function) {
+        final long soloNs = functions.get(function, FunctionTable.SOLO_RUN_NS);
+        return soloNs == 0
+                || soloNs / CpuLoad.ONE * core.loads.share(function)
+                        >= functions.get(function, FunctionTable.AVERAGE_START_NS);
     }
 
     boolean mayServe(final int worker, final int function) {

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.state.CellIds;
+import io.berth.placement.state.FunctionTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * How load is counted, and how it guides the choice of a sandbox or worker (rules 55, 56, 58, 59).
@@ -294,6 +298,33 @@ class LoadChoiceTest {
 
         fleet.report(faulty, host -> host.isFaulty = false);
         assertEquals(1, fleet.startsOn(faulty));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "10, false", "2000, true"})
+    void shouldEvictOnAFreeCoreOnlyForCallsThatMayComputeForLongerThanAStart(
+            final long cpuMs, final boolean isOnFreeCore) {
+        final Cell.Worker crowded = fleet.worker("crowded", 1, 128);
+        fleet.call(fleet.function("rare"));
+        fleet.complete(fleet.placed().get(0));
+        fleet.report(crowded, host -> host.available = 500);
+        final Cell.Worker free = fleet.worker("free", 1, 128);
+        final long popular = fleet.function("popular");
+        for (int i = 0; i < 5; i++) {
+            fleet.call(popular);
+            fleet.complete(fleet.cell.out.last("placed"));
+        }
+        final long function = fleet.function("f");
+        fleet.cell.machine.core.state.functions.set(
+                CellIds.index(function), FunctionTable.AVERAGE_START_NS, 100_000_000L);
+        if (cpuMs > 0) {
+            fleet.measure(function, cpuMs, cpuMs);
+        }
+
+        fleet.invoke(function, Cell.MAY_WAIT);
+
+        assertEquals(
+                (isOnFreeCore ? free : crowded).id, fleet.cell.out.only("stopSandbox").longArg(1));
     }
 
     @Test
