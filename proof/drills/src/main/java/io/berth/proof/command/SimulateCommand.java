@@ -1,5 +1,7 @@
 package io.berth.proof.command;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.PolicyOptions;
@@ -14,12 +16,14 @@ import io.berth.proof.simulate.DaySettings;
 import io.berth.proof.simulate.DaySimulator;
 import io.berth.proof.simulate.PolicyPair;
 import io.berth.proof.trace.AzureTraceReader;
+import io.berth.proof.trace.HotFunctions;
 import io.berth.proof.trace.Trace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,20 +31,37 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "simulate",
         description = {
-            "Runs a day of a trace through the placement state machine in virtual time.",
-            "It takes the decisions of a cluster, without network and processes, and reports warm rate, cold starts, "
-                    + "waits, rejections, idle memory and use.",
+            "Runs a day of a trace through the balancer, clients and workers in virtual time.",
+            "It makes the decisions of a cluster on modelled CPUs, without processes, and reports warm rate, cold starts, "
+                    + "waits, rejections, slowdown, and the use of memory and CPUs.",
             "TRACE_DIR holds invocations, durations and memory in the form of the Azure Functions trace of 2019, as "
                     + ".csv or .csv.gz; '-' is the sample of 200 functions and a day that comes with Berth.",
             "What the figures mean: docs/placement.md."
         })
 public final class SimulateCommand extends ReportingCommand implements ProofCommand {
     private static final double LEAST_SCALE = 0.001;
+    private static final int MAX_CPU_USE = 200;
+    private static final int DAY_MINUTES = 1440;
+    private static final Duration START_UP = Duration.ofSeconds(1);
+    private static final int HOT_WORKERS = 16;
+    private static final int HOT_CPU_USE = 60;
+    private static final Duration HOT_START_UP = Duration.ofMillis(120);
 
     @Parameters(
             paramLabel = "TRACE_DIR",
+            arity = "0..1",
             description = "Directory with the files of the trace, or '-'.")
     private String directory;
+
+    @Option(
+            names = "--hot-functions",
+            paramLabel = "N",
+            description =
+                    "In place of a trace: N short functions that are called all the time. This changes the defaults to"
+                            + " --workers 16 --cores 4 --cpu-use 60 --start-up 120ms --minutes 1 --warm-up 20s.")
+    private Integer hotFunctions;
+
+    @Mixin private SimulateLoadOptions load;
 
     @Option(
             names = "--policy",
@@ -48,7 +69,7 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
             defaultValue = "hybrid",
             completionCandidates = PolicyOptions.Placements.class,
             description =
-                    "${COMPLETION-CANDIDATES}; for comparison only: random, pack, hash (default: ${DEFAULT-VALUE}).")
+                    "${COMPLETION-CANDIDATES}; for comparison only: random, pack, hash, previous, least-connections (default: ${DEFAULT-VALUE}).")
     private String policy;
 
     @Option(
@@ -93,9 +114,8 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
     @Option(
             names = "--start-up",
             paramLabel = "DURATION",
-            defaultValue = "1s",
             description =
-                    "How long a sandbox takes to start; the trace does not say (default: ${DEFAULT-VALUE}).")
+                    "How long a sandbox takes to start; the trace does not say (default: 1s).")
     private Duration startUp;
 
     @Option(
@@ -123,9 +143,8 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
     @Option(
             names = "--minutes",
             paramLabel = "N",
-            defaultValue = "1440",
-            description = "Minutes of the trace, from its first on (default: ${DEFAULT-VALUE}).")
-    private int minutes;
+            description = "Minutes of the trace, from its first on (default: 1440).")
+    private Integer minutes;
 
     @Option(
             names = "--day",
@@ -138,10 +157,15 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
     @Option(
             names = "--scale",
             paramLabel = "F",
-            defaultValue = "1",
+            description = "Multiply the invocations of every minute, 0.001 to 1000 (default: 1).")
+    private Double scale;
+
+    @Option(
+            names = "--cpu-use",
+            paramLabel = "PERCENT",
             description =
-                    "Multiply the invocations of every minute, 0.001 to 1000 (default: ${DEFAULT-VALUE}).")
-    private double scale;
+                    "Scale the invocations so that they need this part of the available CPU on average, 1 to 200.")
+    private Integer cpuUse;
 
     @Option(
             names = "--seed",
@@ -163,10 +187,16 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
         PlotFile.checkEnding(plot);
         final List<PolicyPair> pairs = Checks.valid(this::pairs);
         // Settings that are wrong whatever the trace is are told before it is read.
-        settings(workers == null ? 1 : workers);
-        final Trace trace = trace();
-        final DaySettings settings =
-                settings(workers == null ? DaySettings.workersFor(trace, memoryMb) : workers);
+        checkWorkload();
+        final DaySettings given = settings();
+        final Trace read =
+                isHot()
+                        ? HotFunctions.trace(hotFunctions, given.minutes(), seed)
+                        : AzureTraceReader.read(
+                                directory, day, AzureTraceReader.MissingMemory.MEDIAN);
+        final Trace scaled = scale == null || scale == 1 ? read : read.scaled(scale, seed);
+        final DaySettings settings = fitted(given, scaled);
+        final Trace trace = atCpuUse(scaled, settings);
         DayReport.printAssumptions(out, trace, settings);
         final List<DayResult> results = new ArrayList<>();
         for (final PolicyPair pair : pairs) {
@@ -199,28 +229,77 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
         return compare == null ? List.of(base) : PolicyPair.list(compare, base);
     }
 
-    private DaySettings settings(final int workerCount) {
+    private boolean isHot() {
+        return hotFunctions != null;
+    }
+
+    private void checkWorkload() {
+        Checks.check(
+                isHot() == (directory == null),
+                "give either TRACE_DIR, where '-' is the sample, or --hot-functions");
+        Checks.range("--hot-functions", hotFunctions, 1, HotFunctions.MAX_FUNCTIONS);
+        Checks.check(day >= 0 && day <= 14, "--day is 1 to 14, or 0");
+        Checks.check(scale == null || isScale(scale), "--scale is 0.001 to 1000");
+        Checks.range("--cpu-use", cpuUse, 1, MAX_CPU_USE);
+        Checks.check(scale == null || cpuUse == null, "give only one of --scale and --cpu-use");
+    }
+
+    private static boolean isScale(final double factor) {
+        return factor >= LEAST_SCALE && factor <= 1 / LEAST_SCALE;
+    }
+
+    /** If the size of the fleet depends on the trace, it is the largest until {@link #fitted}. */
+    private DaySettings settings() {
         return Checks.valid(
                 () ->
                         DaySettings.of(
                                 s -> {
                                     s.seed = seed;
-                                    s.minutes = minutes;
-                                    s.workers = workerCount;
+                                    s.minutes =
+                                            requireNonNullElse(minutes, isHot() ? 1 : DAY_MINUTES);
+                                    s.workers =
+                                            requireNonNullElse(
+                                                    workers,
+                                                    isHot()
+                                                            ? HOT_WORKERS
+                                                            : DaySettings.MAX_WORKERS);
                                     s.memoryMb = memoryMb;
                                     s.zones = zones;
-                                    s.startUpNs = startUp.toNanos();
+                                    s.startUpNs =
+                                            requireNonNullElse(
+                                                            startUp,
+                                                            isHot() ? HOT_START_UP : START_UP)
+                                                    .toNanos();
                                     s.keepAliveNs = keepAliveTime.toNanos();
                                     s.deadlineNs = deadline.toNanos();
                                     s.maxQueued = maxQueued;
+                                    load.fill(s, isHot());
                                 }));
     }
 
-    private Trace trace() {
-        Checks.check(day >= 0 && day <= 14, "--day is 1 to 14, or 0");
-        Checks.check(scale >= LEAST_SCALE && scale <= 1 / LEAST_SCALE, "--scale is 0.001 to 1000");
-        final Trace trace =
-                AzureTraceReader.read(directory, day, AzureTraceReader.MissingMemory.MEDIAN);
-        return scale == 1 ? trace : trace.scaled(scale, seed);
+    private DaySettings fitted(final DaySettings given, final Trace trace) {
+        return Checks.valid(
+                () ->
+                        given.with(
+                                s -> {
+                                    s.minutes = Math.min(s.minutes, trace.minutes());
+                                    if (workers == null && !isHot()) {
+                                        s.workers = DaySettings.workersFor(trace, memoryMb);
+                                    }
+                                }));
+    }
+
+    private Trace atCpuUse(final Trace trace, final DaySettings settings) {
+        if (cpuUse == null && (scale != null || !isHot())) {
+            return trace;
+        }
+        final int percent = requireNonNullElse(cpuUse, HOT_CPU_USE);
+        final double factor = percent / 100.0 / settings.cpuUseOf(trace);
+        Checks.check(
+                isScale(factor),
+                "--cpu-use "
+                        + percent
+                        + " would scale the invocations beyond 0.001 to 1000; change --workers or --cores");
+        return trace.scaled(factor, seed);
     }
 }

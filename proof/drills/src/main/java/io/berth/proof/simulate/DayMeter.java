@@ -1,8 +1,10 @@
 package io.berth.proof.simulate;
 
+import io.berth.client.protocol.EndReason;
+import io.berth.proof.trace.Trace;
 import io.berth.schemas.protocol.PlacementKind;
-import io.berth.schemas.protocol.RejectReason;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
@@ -13,21 +15,29 @@ import org.HdrHistogram.Histogram;
  * safe.
  */
 final class DayMeter {
-    private static final long US_PER_DAY = 24L * 3600 * 1_000_000;
+    private static final int DIGITS = 3;
     private static final int NS_PER_US = 1000;
     private static final double NS_PER_HOUR = 3600e9;
 
-    private final long endNs;
+    /** When the trace begins. */
+    final long beginNs;
+
+    final long endNs;
+
+    private final Timeline time;
+    private final DaySettings settings;
+    private final SlowdownMeter slowdowns;
     private final double[] busyMbNs;
     private final double[] idleMbNs;
     private final int[] coldStartsPerMinute;
-    private final Histogram waitedUs = new Histogram(US_PER_DAY, 3);
+    private final Histogram waitedUs = new Histogram(DIGITS);
     private final int[] placedOfFunction;
     private final int[] coldOfFunction;
     private final long[] placed = new long[PlacementKind.values().length];
     private final Map<String, Long> rejected = new TreeMap<>();
     private long longestWaitNs;
     private long arrived;
+    private long booked;
     long completed;
     long rejectedInAll;
     long started;
@@ -37,11 +47,26 @@ final class DayMeter {
     private long highestHeldMb;
     private long lastNs;
 
-    DayMeter(final long endNs, final int functions) {
-        this.endNs = endNs;
-        placedOfFunction = new int[functions];
-        coldOfFunction = new int[functions];
-        final int minutes = (int) (endNs / Arrivals.MINUTE_NS);
+    DayMeter(
+            final Timeline time,
+            final long beginNs,
+            final Trace trace,
+            final DaySettings settings,
+            final List<SharedCpus> cpus) {
+        this.time = time;
+        this.beginNs = beginNs;
+        this.settings = settings;
+        final int minutes = Math.min(settings.minutes(), trace.minutes());
+        endNs = beginNs + minutes * Arrivals.MINUTE_NS;
+        slowdowns =
+                new SlowdownMeter(
+                        time,
+                        beginNs + settings.warmUpNs(),
+                        endNs,
+                        cpus,
+                        settings.callers().clients());
+        placedOfFunction = new int[trace.functions().size()];
+        coldOfFunction = new int[trace.functions().size()];
         busyMbNs = new double[minutes];
         idleMbNs = new double[minutes];
         coldStartsPerMinute = new int[minutes];
@@ -53,61 +78,77 @@ final class DayMeter {
         arrived++;
     }
 
-    void placed(
-            final long nowNs, final int function, final PlacementKind kind, final long waitedNs) {
+    /**
+     * The caller has the result.
+     *
+     * @param ranNs the time that the call was on its worker.
+     * @param isBooked whether it ran under a booking that an earlier call had used.
+     */
+    void completed(
+            final Call call,
+            final PlacementKind kind,
+            final long placedNs,
+            final long ranNs,
+            final boolean isBooked) {
+        final long waitedNs = placedNs - call.arrivedNs();
+        completed++;
+        booked += isBooked ? 1 : 0;
         placed[kind.ordinal()]++;
-        placedOfFunction[function]++;
+        placedOfFunction[call.function()]++;
         waitedUs.recordValue(waitedNs / NS_PER_US);
         longestWaitNs = Math.max(longestWaitNs, waitedNs);
         if (kind == PlacementKind.COLD) {
-            coldStartsPerMinute[minute(nowNs)]++;
-            coldOfFunction[function]++;
+            coldStartsPerMinute[minute(placedNs)]++;
+            coldOfFunction[call.function()]++;
         }
+        slowdowns.completed(call, ranNs);
     }
 
-    void rejected(final RejectReason reason) {
+    void rejected(final EndReason reason) {
         rejectedInAll++;
         rejected.merge(reason.name(), 1L, Long::sum);
     }
 
-    void ended() {
-        completed++;
+    /** Calls without an end. */
+    long open() {
+        return arrived - completed - rejectedInAll;
+    }
+
+    /** Whether the trace has ended, and every call. */
+    boolean isOver() {
+        return slowdowns.isOver() && open() == 0;
     }
 
     /** What happens after the trace counts for its last minute. */
     private int minute(final long nowNs) {
-        return (int) Math.min(nowNs / Arrivals.MINUTE_NS, coldStartsPerMinute.length - 1);
+        return (int)
+                Math.min((nowNs - beginNs) / Arrivals.MINUTE_NS, coldStartsPerMinute.length - 1);
     }
 
     // ---- memory
 
     /** A sandbox is being started and holds its memory from now on. */
-    void started(final long nowNs, final int memoryMb) {
+    void started(final int memoryMb) {
         started++;
-        integrate(nowNs);
+        integrate();
         heldMb += memoryMb;
         highestHeldMb = Math.max(highestHeldMb, heldMb);
     }
 
-    void stopped(final long nowNs, final int memoryMb) {
+    void stopped(final int memoryMb) {
         stopped++;
-        integrate(nowNs);
+        integrate();
         heldMb -= memoryMb;
     }
 
     /** {@code byMb} more of what is held is running something; negative: less. */
-    void busyChanged(final long nowNs, final int byMb) {
-        integrate(nowNs);
+    void busyChanged(final int byMb) {
+        integrate();
         busyMb += byMb;
     }
 
-    /** The day is over: takes what is held into account up to its end. */
-    void finish() {
-        integrate(endNs);
-    }
-
-    private void integrate(final long nowNs) {
-        final long untilNs = Math.min(nowNs, endNs);
+    private void integrate() {
+        final long untilNs = Math.min(time.nowNs(), endNs) - beginNs;
         while (lastNs < untilNs) {
             final int minute = (int) (lastNs / Arrivals.MINUTE_NS);
             final long stepEndNs = Math.min(untilNs, (minute + 1) * Arrivals.MINUTE_NS);
@@ -120,12 +161,13 @@ final class DayMeter {
 
     // ---- results
 
-    DayResult result(final PolicyPair policies, final DaySettings settings, final long tookNs) {
+    DayResult result(final PolicyPair policies, final long tookNs) {
+        integrate();
         final double lengthNs = busyMbNs.length * (double) Arrivals.MINUTE_NS;
         return new DayResult(
                 policies,
                 arrived,
-                placed() == 0 ? 0 : (double) placed[PlacementKind.WARM.ordinal()] / placed(),
+                ofCompleted(placed[PlacementKind.WARM.ordinal()]),
                 placed[PlacementKind.COLD.ordinal()],
                 placed[PlacementKind.QUEUED.ordinal()],
                 completed,
@@ -138,6 +180,8 @@ final class DayMeter {
                 coldShares(),
                 sum(idleMbNs) / DayResult.MB_PER_GB / NS_PER_HOUR,
                 sum(busyMbNs) / lengthNs / settings.fleetMb(),
+                ofCompleted(booked),
+                slowdowns.result(),
                 tookNs / 1e9,
                 new DayResult.Series(
                         coldStartsPerMinute, gigabytes(busyMbNs), gigabytes(idleMbNs)));
@@ -159,12 +203,8 @@ final class DayMeter {
         return gb;
     }
 
-    long placed() {
-        long sum = 0;
-        for (final long ofKind : placed) {
-            sum += ofKind;
-        }
-        return sum;
+    private double ofCompleted(final long calls) {
+        return completed == 0 ? 0 : (double) calls / completed;
     }
 
     /**

@@ -3,14 +3,19 @@ package io.berth.proof.simulate;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.ReportText;
 import io.berth.ops.output.TextTable;
+import io.berth.proof.trace.CpuMix;
+import io.berth.proof.trace.HotFunctions;
 import io.berth.proof.trace.Trace;
 import java.io.PrintStream;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** What {@code berth simulate} prints: what was assumed, and the figures of each run. */
 public final class DayReport {
+    private static final double NS_PER_MS = 1e6;
     private static final double NS_PER_S = 1e9;
     private static final double NS_PER_MIN = 60e9;
     private static final double HUNDRED = 100;
@@ -20,7 +25,7 @@ public final class DayReport {
     /** Everything that the figures rest on and the trace does not say. */
     public static void printAssumptions(
             final PrintStream out, final Trace trace, final DaySettings settings) {
-        final int minutes = Math.min(settings.minutes(), trace.minutes());
+        final int minutes = settings.minutes();
         final long invocations =
                 trace.functions().stream()
                         .mapToLong(function -> function.invocations(0, minutes))
@@ -28,6 +33,9 @@ public final class DayReport {
         out.printf(
                 "simulating %d minutes of %s: %d invocations of %d functions%n",
                 minutes, trace.source(), invocations, trace.functions().size());
+        if (HotFunctions.isSourceOf(trace)) {
+            out.println("  " + HotFunctions.DESCRIPTION);
+        }
         out.printf(
                 "  arrivals within a minute are those of a Poisson process of the trace's count, run times are drawn from%n"
                         + "  the trace's percentiles with straight lines between them; seed %d%n",
@@ -54,6 +62,55 @@ public final class DayReport {
                 settings.keepAliveNs() / NS_PER_MIN,
                 settings.deadlineNs() / NS_PER_S,
                 settings.maxQueued());
+        printCpus(out, trace, settings);
+        printCallers(out, settings.callers());
+    }
+
+    private static void printCpus(
+            final PrintStream out, final Trace trace, final DaySettings settings) {
+        final CpuSettings cpus = settings.cpus();
+        out.println("  CPU shares are drawn: " + CpuMix.DESCRIPTION);
+        out.printf(
+                Locale.ROOT,
+                "  a worker has %s cores, shared equally; a start computes for %.3f s; the trace needs %.0f %% of the CPUs%n",
+                cpus.cores().stream().map(String::valueOf).collect(Collectors.joining(" or ")),
+                settings.startCpuNs() / NS_PER_S,
+                HUNDRED * settings.cpuUseOf(trace));
+        if (cpus.crowdedWorkers() > 0) {
+            out.printf(
+                    "  other programs take %d %% of the cores of the first %d workers%n",
+                    cpus.crowdedByPercent(), cpus.crowdedWorkers());
+        }
+        if (cpus.slowWorkers() > 0) {
+            out.printf(
+                    "  the cores of the last %d workers have %d %% of the normal speed%n",
+                    cpus.slowWorkers(), cpus.slowSpeedPercent());
+        }
+        out.printf(
+                Locale.ROOT,
+                "  slowdown is response time / time on a free core, measured after the first %.0f s%n",
+                settings.warmUpNs() / NS_PER_S);
+    }
+
+    private static void printCallers(final PrintStream out, final CallerSettings callers) {
+        if (callers.hasRealTiming()) {
+            out.printf(
+                    Locale.ROOT,
+                    "  %d clients use bookings; a message takes %.1f ms to a worker and %.1f ms to the balancer%n",
+                    callers.clients(),
+                    Timeline.DIRECT_DELAY_NS / NS_PER_MS,
+                    Timeline.LOG_DELAY_NS / NS_PER_MS);
+        } else {
+            out.println("  every call goes through the balancer, and messages take no time");
+        }
+        if (callers.callers() > 0) {
+            out.printf(
+                    "  %d callers each call again after a response; the trace only divides them among its functions%n",
+                    callers.callers());
+        }
+        if (!callers.mayWait()) {
+            out.println("  calls do not set mayWait");
+        }
     }
 
     /** A row for each run. */
@@ -74,6 +131,7 @@ public final class DayReport {
                 .column("use %", result -> ReportText.decimal(2, HUNDRED * result.workerUse()))
                 .column("wall s", result -> ReportText.tenths(result.wallSeconds()))
                 .print(out);
+        printLoad(out, results);
         for (final DayResult result : results) {
             out.printf(
                     Locale.ROOT,
@@ -90,5 +148,26 @@ public final class DayReport {
             }
         }
         out.println("machine: " + Machine.describe());
+    }
+
+    private static void printLoad(final PrintStream out, final List<DayResult> results) {
+        TextTable.of(results)
+                .column("policy", result -> result.policies().placement().label())
+                .column("keep-alive", result -> result.policies().keepAlive().label())
+                .column("slowdown p50", one -> ReportText.decimal(2, one.load().slowdown().p50()))
+                .column("p99", one -> ReportText.decimal(2, one.load().slowdown().p99()))
+                .column("run p99", one -> ReportText.decimal(2, one.load().runSlowdown().p99()))
+                .column("started", DayResult::started)
+                .column("booked %", one -> ReportText.tenths(HUNDRED * one.bookedRate()))
+                .column("calls/s", one -> ReportText.tenths(one.load().callsPerSecond()))
+                .column("CPU %", one -> ReportText.tenths(HUNDRED * one.load().cpuUse()))
+                .column("by worker", one -> range(one.load().cpuUseByWorker()))
+                .print(out);
+    }
+
+    private static String range(final List<Double> parts) {
+        return Math.round(HUNDRED * Collections.min(parts))
+                + " to "
+                + Math.round(HUNDRED * Collections.max(parts));
     }
 }

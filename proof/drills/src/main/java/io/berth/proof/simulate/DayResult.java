@@ -1,5 +1,6 @@
 package io.berth.proof.simulate;
 
+import io.berth.wire.Drafts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
@@ -13,6 +14,7 @@ import org.HdrHistogram.Histogram;
  * @param idleGbHours memory held by sandboxes that run nothing, over the day.
  * @param workerUse memory held by sandboxes that run something, over the memory of the fleet, on
  *     average over the day.
+ * @param bookedRate calls that ran under a booking without an entry in the log, of all completed.
  * @param series the day minute by minute, for plots.
  */
 public record DayResult(
@@ -31,6 +33,8 @@ public record DayResult(
         double[] coldShares,
         double idleGbHours,
         double workerUse,
+        double bookedRate,
+        LoadResult load,
         double wallSeconds,
         Series series) {
     static final double MB_PER_GB = 1024;
@@ -93,7 +97,21 @@ public record DayResult(
         map.put("idleGbHours", rounded(idleGbHours, 1e3));
         map.put("workerUse", rounded(workerUse, 1e6));
         map.put("wallSeconds", rounded(wallSeconds, 1e3));
+        map.put("sandboxesStarted", started);
+        map.put("bookedRate", rounded(bookedRate, 1e6));
+        map.put("slowdown", toMap(load.slowdown()));
+        map.put("runSlowdown", toMap(load.runSlowdown()));
+        map.put("slowdownByClient", load.byClient().stream().map(DayResult::toMap).toList());
+        map.put("callsPerSecond", rounded(load.callsPerSecond(), 1e3));
+        map.put("cpuUse", rounded(load.cpuUse(), 1e6));
+        map.put(
+                "cpuUseByWorker",
+                load.cpuUseByWorker().stream().map(use -> rounded(use, 1e6)).toList());
         return map;
+    }
+
+    private static Map<String, Object> toMap(final LoadResult.Slowdown slowdown) {
+        return Drafts.values(slowdown);
     }
 
     private static double rounded(final double value, final double parts) {

@@ -22,13 +22,23 @@ public record PolicyChoice<P extends Enum<P>>(
     static final PolicyChoice<KeepAlivePolicy> LRU =
             new PolicyChoice<>("lru", KeepAlivePolicy.GREEDY_DUAL, null);
 
+    /** For comparison only: the default policy at the feature level before load balancing. */
+    static final PolicyChoice<PlacementPolicy> PREVIOUS =
+            new PolicyChoice<>("previous", PlacementPolicy.HYBRID, null);
+
+    /** For comparison only: {@link LeastConnections} in place of the whole cluster. */
+    static final PolicyChoice<PlacementPolicy> LEAST_CONNECTIONS =
+            new PolicyChoice<>("least-connections", PlacementPolicy.HYBRID, null);
+
     /** Those of a cell, then those for comparison only. */
     static final List<PolicyChoice<PlacementPolicy>> PLACEMENTS =
             all(
                     PlacementPolicy.class,
                     new PolicyChoice<>("random", null, new ComparisonPolicies.RandomPolicy()),
                     new PolicyChoice<>("pack", null, new ComparisonPolicies.PackPolicy()),
-                    new PolicyChoice<>("hash", null, new ComparisonPolicies.HomeWorkerPolicy()));
+                    new PolicyChoice<>("hash", null, new ComparisonPolicies.HomeWorkerPolicy()),
+                    PREVIOUS,
+                    LEAST_CONNECTIONS);
 
     /** Those of a cell, then the one for comparison only. */
     static final List<PolicyChoice<KeepAlivePolicy>> KEEP_ALIVES = all(KeepAlivePolicy.class, LRU);

@@ -1,6 +1,7 @@
 package io.berth.proof.simulate;
 
 import io.berth.placement.SimulatedPolicies;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementPolicy;
@@ -11,6 +12,7 @@ import java.util.List;
 public record PolicyPair(
         PolicyChoice<PlacementPolicy> placement, PolicyChoice<KeepAlivePolicy> keepAlive) {
     private static final int BEST_OF = 4;
+    private static final int LEVEL_WITHOUT_LOAD = 2;
 
     /** The form that {@link #parse} reads: {@code hybrid/fixed}. */
     public String label() {
@@ -27,6 +29,10 @@ public record PolicyPair(
                             }
                             draft.keepAlive = keepAlive.ofCell();
                         });
+    }
+
+    int featureLevel() {
+        return placement == PolicyChoice.PREVIOUS ? LEVEL_WITHOUT_LOAD : FeatureLevel.NEWEST;
     }
 
     /** What a cell does not have: some placements, and eviction in the order of use. */

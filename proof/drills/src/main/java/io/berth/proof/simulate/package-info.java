@@ -1,6 +1,6 @@
 /**
- * The day simulator: the placement state machine of the cluster, driven single threaded in virtual
- * time by the arrivals, run times and memory of a trace, with simulated workers and callers and no
- * network. What its figures mean is in {@code docs/placement.md}.
+ * {@code berth simulate}: the real state machine and the real protocols of clients and workers,
+ * driven by a trace in one thread and in virtual time. Only the network, the sandboxes and their
+ * CPUs are modelled. {@code docs/placement.md} defines the figures.
  */
 package io.berth.proof.simulate;

@@ -43,6 +43,6 @@ public record Trace(
                             function.runTimes(),
                             function.memoryMb()));
         }
-        return new Trace(source + " times " + factor, scaled, minutes, leftOut, guessed);
+        return new Trace(source + " times " + (float) factor, scaled, minutes, leftOut, guessed);
     }
 }

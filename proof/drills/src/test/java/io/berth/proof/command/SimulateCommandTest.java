@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.ops.BerthCommand;
 import io.berth.proof.trace.AzureTraceReader;
+import io.berth.proof.trace.CpuMix;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +35,15 @@ class SimulateCommandTest {
                     "rejectedByReason",
                     "idleGbHours",
                     "workerUse",
-                    "wallSeconds");
+                    "wallSeconds",
+                    "sandboxesStarted",
+                    "bookedRate",
+                    "slowdown",
+                    "runSlowdown",
+                    "slowdownByClient",
+                    "callsPerSecond",
+                    "cpuUse",
+                    "cpuUseByWorker");
 
     @TempDir private Path directory;
 
@@ -114,7 +123,7 @@ class SimulateCommandTest {
     @Test
     void shouldSayInOneLineWhatIsWrong() throws IOException {
         assertLine(
-                "--policy 'best' is none of hybrid, least-loaded, random, pack, hash",
+                "--policy 'best' is none of hybrid, least-loaded, random, pack, hash, previous, least-connections",
                 "--policy",
                 "best");
         assertLine(
@@ -141,6 +150,72 @@ class SimulateCommandTest {
                         + ": no file with memory in the name and .csv or .csv.gz at the end, one wanted");
     }
 
+    @Test
+    void shouldRefuseBadCpusAndCallers() {
+        assertLine("--cores is a list of numbers from 1 to 4096", "--cores", "4,0");
+        assertLine("--cpu-use is 1 to 200", "--cpu-use", "0");
+        assertLine("give only one of --scale and --cpu-use", "--cpu-use", "60", "--scale", "2");
+        assertLine(
+                "--cpu-use 200 would scale the invocations beyond 0.001 to 1000; change --workers or --cores",
+                "--cpu-use",
+                "200",
+                "--cores",
+                "4096",
+                "--workers",
+                "10000");
+        assertLine(
+                "--crowded-workers is at most the number of workers, here 80",
+                "--crowded-workers",
+                "81");
+        assertLine(
+                "--slow-workers is at most the number of workers, here 2",
+                "--slow-workers",
+                "3",
+                "--workers",
+                "2");
+        assertLine("--slow-workers is at least 0", "--slow-workers=-1");
+        assertLine("--crowded-by is 1 to 95", "--crowded-by", "100");
+        assertLine("--slow-speed is 5 to 99", "--slow-speed", "0");
+        assertLine("--start-cpu is at most as long as --start-up", "--start-cpu", "2s");
+        assertLine(
+                "--warm-up is shorter than the simulated time, here 1m",
+                "--minutes",
+                "1",
+                "--warm-up",
+                "1m");
+        assertLine("--clients is 0 to 64", "--clients", "65");
+        assertLine("--callers is 0 to 50000", "--callers", "50001");
+        assertLine(
+                "give either TRACE_DIR, where '-' is the sample, or --hot-functions",
+                "--hot-functions",
+                "5");
+    }
+
+    @Test
+    void shouldCompareHotFunctionsAtTheCpuUseThatWasAskedFor() throws IOException {
+        final Path json = directory.resolve("hot.json");
+        final String command =
+                "simulate --hot-functions 5 --workers 3 --cores 2,4 --slow-workers 1 --cpu-use 40 --clients 2"
+                        + " --compare hybrid,previous,least-connections --json";
+
+        assertEquals(0, execute(List.of(command.split(" ")), json.toString()), err());
+
+        final JsonNode report = new ObjectMapper().readTree(json.toFile());
+        assertEquals(
+                List.of("hybrid", "previous", "least-connections"),
+                report.findValuesAsText("policy"));
+        for (final JsonNode run : report) {
+            assertEquals(KEYS, names(run));
+            assertEquals(List.of("calls", "p50", "p99"), names(run.get("slowdown")));
+            assertEquals(2, run.get("slowdownByClient").size());
+            assertEquals(3, run.get("cpuUseByWorker").size());
+            assertEquals(0.4, run.get("cpuUse").asDouble(), 0.02);
+        }
+        final String text = out.toString(StandardCharsets.UTF_8);
+        assertTrue(text.contains(CpuMix.DESCRIPTION), text);
+        assertTrue(text.contains("the trace needs 40 % of the CPUs"), text);
+    }
+
     private void assertLine(final String message, final String... options) {
         out.reset();
         err.reset();
@@ -160,7 +235,11 @@ class SimulateCommandTest {
     }
 
     private int run(final String... options) {
-        final List<String> args = new ArrayList<>(List.of("simulate", sample.toString()));
+        return execute(List.of("simulate", sample.toString()), options);
+    }
+
+    private int execute(final List<String> command, final String... options) {
+        final List<String> args = new ArrayList<>(command);
         args.addAll(Arrays.asList(options));
         return BerthCommand.execute(
                 new PrintStream(out, true, StandardCharsets.UTF_8),

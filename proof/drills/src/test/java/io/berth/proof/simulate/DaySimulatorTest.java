@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.OperatorMessages;
 import io.berth.placement.OperatorRequests.QueryStatus;
+import io.berth.placement.PlacementStateMachine;
 import io.berth.proof.trace.AzureTraceReader;
 import io.berth.proof.trace.Trace;
 import io.berth.schemas.protocol.KeepAlivePolicy;
@@ -34,6 +35,7 @@ class DaySimulatorTest {
                 pairs.add(new PolicyPair(placement, keepAlive));
             }
         }
+        pairs.removeIf(pair -> pair.placement() == PolicyChoice.LEAST_CONNECTIONS);
         return pairs;
     }
 
@@ -123,14 +125,29 @@ class DaySimulatorTest {
 
     @Test
     void shouldRejectWhatNoQueueTakes() {
-        final DaySettings few =
-                new DaySettings(
-                        1, 2, 1, 1024, 1, 1_000_000_000L, 600_000_000_000L, 60_000_000_000L, 2);
+        final DaySettings few = settings(2, 1, 1024).with(s -> s.maxQueued = 2);
         final Trace trace = trace(function("f", 1024, 150_000, 2, 1, 1, 1, 1, 1));
 
         final DayResult result = new DaySimulator(trace, few, FIXED).run();
 
         assertEquals(Map.of("DEADLINE", 2L, "QUEUE_FULL", 2L), result.rejectedByReason());
+    }
+
+    @Test
+    void shouldEndARunThatIsSlowedBeyondItsTimeout() {
+        final Trace trace = trace(function("f", 128, 20 * 3600e3, 1, 1));
+        final DaySettings slow =
+                settings(1, 1, 1024)
+                        .with(
+                                s -> {
+                                    s.startCpuNs = 0;
+                                    s.cpus = new CpuSettings(List.of(1), 1, 95, 1, 5);
+                                });
+
+        final DayResult result = new DaySimulator(trace, slow, FIXED).run();
+
+        assertEquals(1, result.completed());
+        assertEquals(24.0 / 20, result.load().runSlowdown().p50(), 0.01);
     }
 
     // ---- any day
@@ -157,7 +174,7 @@ class DaySimulatorTest {
         assertTrue(looked[0] >= 39, run);
         assertEquals(arrived, result.invocations(), run);
         assertEquals(arrived, result.completed() + result.rejected(), run);
-        assertEquals(result.completed(), simulator.meter.placed(), run);
+        assertEquals(result.completed(), result.waitedUs().getTotalCount(), run);
         assertEquals(
                 result.rejected(),
                 result.rejectedByReason().values().stream().mapToLong(Long::longValue).sum(),
@@ -166,30 +183,40 @@ class DaySimulatorTest {
         assertTrue(result.highestHeldMb() <= 6 * 4096, run);
         assertAgrees(simulator, run);
         final List<Long> left = new ArrayList<>();
-        simulator.heart.forEachInvocation((id, state, f, c, r, s, token, at) -> left.add(id));
-        simulator.heart.forEachHeldSlot(
-                (w, n, sandboxId, s, t, i, f, state) -> left.add(sandboxId));
+        machine(simulator).forEachInvocation((id, state, f, c, r, s, token, at) -> left.add(id));
+        machine(simulator)
+                .forEachHeldSlot((w, n, sandboxId, s, t, i, f, state) -> left.add(sandboxId));
         assertEquals(List.of(), left, run);
     }
 
     /** What the state counts and what workers and callers hold is the same between two entries. */
     private static void assertAgrees(final DaySimulator simulator, final String run) {
-        simulator.heart.receive(simulator.nowNs, new QueryStatus(-1, -1));
-        final OperatorMessages.Status status = simulator.output.status();
-        final SimulatedFleet fleet = simulator.fleet;
-        assertEquals(fleet.starting(), status.sandboxesStarting(), run);
-        assertEquals(fleet.idle(), status.sandboxesIdle(), run);
-        assertEquals(fleet.busy(), status.sandboxesBusy(), run);
-        assertEquals(fleet.stopping(), status.sandboxesStopping(), run);
-        assertEquals(fleet.busy(), status.inFlight(), run);
-        assertEquals(simulator.callers.open(), status.inFlight() + status.queued(), run);
+        final SimulatedCluster cluster = (SimulatedCluster) simulator.target;
+        final OperatorMessages.Status status =
+                ((OperatorMessages.StatusReply)
+                                cluster.balancer.ask(
+                                        new QueryStatus(SimulatedBalancer.OPERATOR, 0)))
+                        .status;
+        final int running =
+                cluster.workers.values().stream()
+                        .mapToInt(worker -> worker.protocol.running())
+                        .sum();
+        final int held =
+                cluster.workers.values().stream()
+                        .mapToInt(worker -> worker.protocol.sandboxes())
+                        .sum();
+        assertEquals(
+                held,
+                status.sandboxesStarting() + status.sandboxesIdle() + status.sandboxesBusy(),
+                run);
+        assertEquals(0, status.sandboxesStopping(), run);
+        assertEquals(running, status.sandboxesBusy(), run);
+        assertEquals(running, status.inFlight(), run);
+        assertEquals(simulator.meter.open(), status.inFlight() + status.queued(), run);
         assertEquals(simulator.meter.completed, status.completed(), run);
         assertEquals(simulator.meter.rejectedInAll, status.rejected(), run);
         assertEquals(0, status.lost() + status.repairs() + status.ignored(), run);
-        assertEquals(
-                simulator.meter.started - simulator.meter.stopped,
-                fleet.starting() + fleet.idle() + fleet.busy() + fleet.stopping(),
-                run);
+        assertEquals(simulator.meter.started - simulator.meter.stopped, held, run);
         assertTrue(simulator.meter.busyMb <= simulator.meter.heldMb, run);
     }
 
@@ -201,29 +228,23 @@ class DaySimulatorTest {
         final DaySimulator second = new DaySimulator(trace, settings(30, 4, 4096), pair);
 
         assertEquals(withoutWallSeconds(first.run()), withoutWallSeconds(second.run()));
-        assertEquals(first.heart.rollingDigest(), second.heart.rollingDigest());
-        assertEquals(first.heart.structuralDigest(), second.heart.structuralDigest());
+        assertEquals(machine(first).rollingDigest(), machine(second).rollingDigest());
+        assertEquals(machine(first).structuralDigest(), machine(second).structuralDigest());
     }
 
     @Test
     void shouldFindSomethingElseForAnotherSeed() {
         final Trace trace = TinyTraces.busy(20, 30, new Random(11));
         final DaySettings one = settings(30, 4, 4096);
-        final DaySettings other =
-                new DaySettings(
-                        2,
-                        30,
-                        4,
-                        4096,
-                        1,
-                        one.startUpNs(),
-                        one.keepAliveNs(),
-                        one.deadlineNs(),
-                        one.maxQueued());
+        final DaySettings other = one.with(s -> s.seed = 2);
 
         assertNotEquals(
                 withoutWallSeconds(new DaySimulator(trace, one, FIXED).run()),
                 withoutWallSeconds(new DaySimulator(trace, other, FIXED).run()));
+    }
+
+    private static PlacementStateMachine machine(final DaySimulator simulator) {
+        return ((SimulatedCluster) simulator.target).balancer.machine;
     }
 
     private static Map<String, Object> withoutWallSeconds(final DayResult result) {

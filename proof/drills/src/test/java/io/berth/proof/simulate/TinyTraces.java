@@ -63,17 +63,26 @@ final class TinyTraces {
         return new Trace("busy", made, minutes, 0, 0);
     }
 
-    /** One zone, a second to start, ten minutes kept, a minute to wait. */
+    /** One zone, a second to start, ten minutes kept, a minute to wait, and CPUs to spare. */
     static DaySettings settings(final int minutes, final int workers, final int memoryMb) {
-        return new DaySettings(
-                1,
-                minutes,
-                workers,
-                memoryMb,
-                1,
-                1_000_000_000L,
-                600_000_000_000L,
-                60_000_000_000L,
-                1_000);
+        return DaySettings.of(
+                s -> {
+                    s.seed = 1;
+                    s.minutes = minutes;
+                    s.workers = workers;
+                    s.memoryMb = memoryMb;
+                    s.zones = 1;
+                    s.startUpNs = 1_000_000_000L;
+                    s.startCpuNs = s.startUpNs / 2;
+                    s.keepAliveNs = 600_000_000_000L;
+                    s.deadlineNs = 60_000_000_000L;
+                    s.maxQueued = 1_000;
+                    s.cpus = cores(16);
+                    s.callers = new CallerSettings(0, 0, true);
+                });
+    }
+
+    static CpuSettings cores(final Integer... cores) {
+        return new CpuSettings(List.of(cores), 0, 75, 0, 50);
     }
 }

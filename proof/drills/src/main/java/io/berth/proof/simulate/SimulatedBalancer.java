@@ -1,0 +1,164 @@
+package io.berth.proof.simulate;
+
+import io.berth.cluster.EgressPublisher;
+import io.berth.cluster.EgressSessions;
+import io.berth.cluster.IngressAdapter;
+import io.berth.cluster.Outbox;
+import io.berth.cluster.PlacementCertifier;
+import io.berth.cluster.ServiceEvents;
+import io.berth.placement.EgressMessage;
+import io.berth.placement.IngressMessage;
+import io.berth.placement.OperatorMessages.AdminResult;
+import io.berth.placement.PlacementOutput;
+import io.berth.placement.PlacementStateMachine;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.wire.KeyFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+
+/**
+ * The real state machine between the real decoder and encoder of a node, as a leader that never
+ * fails. Placements are not certified. Whatever only a fault would cause ends the simulation with
+ * an {@link IllegalStateException}.
+ */
+final class SimulatedBalancer implements PlacementOutput, EgressSessions, ServiceEvents {
+    /** The session of the operator, whose messages are not encoded. */
+    static final long OPERATOR = -1;
+
+    private static final long TERM = 1;
+
+    /** A client's or worker's connection to the balancer. */
+    final class Session {
+        final long id = sessions.size() + 1L;
+
+        private final Timeline.Link in = time.new Link(Timeline.LOG_DELAY_NS);
+        private final Timeline.Link out = time.new Link(Timeline.LOG_DELAY_NS);
+        private final Consumer<DirectBuffer> log = this::log;
+        private final Consumer<DirectBuffer> peer;
+
+        private Session(final Consumer<DirectBuffer> peer) {
+            this.peer = peer;
+        }
+
+        void send(final DirectBuffer message, final int length) {
+            in.send(message, 0, length, log);
+        }
+
+        private void log(final DirectBuffer message) {
+            ingress.onMessage(time.nowNs(), id, 0, message, 0, message.capacity());
+        }
+    }
+
+    final PlacementStateMachine machine;
+
+    private final Timeline time;
+    private final Timeline.Alarm timer;
+    private final EgressPublisher publisher;
+    private final IngressAdapter ingress;
+    private final List<Session> sessions = new ArrayList<>();
+    private long timerId;
+    private EgressMessage answer;
+
+    SimulatedBalancer(final Timeline time, final PolicyPair policies) {
+        this.time = time;
+        machine = new PlacementStateMachine(this, policies.simulated());
+        timer = time.new Alarm(() -> machine.timerFired(time.nowNs(), timerId));
+        publisher = EgressPublisher.over(this, new PlacementCertifier(KeyFile.of(List.of())), this);
+        ingress = new IngressAdapter(machine, this, this);
+        publisher.onNewTerm(TERM);
+        machine.newTerm(time.nowNs(), TERM, 0, policies.featureLevel());
+    }
+
+    Session connect(final Consumer<DirectBuffer> peer) {
+        final Session session = new Session(peer);
+        sessions.add(session);
+        publisher.onPeerVersion(session.id, MessageHeaderEncoder.SCHEMA_VERSION);
+        return session;
+    }
+
+    /** Applies a message of the operator at once, and returns the answer. */
+    EgressMessage ask(final IngressMessage request) {
+        machine.receive(time.nowNs(), request);
+        return answer;
+    }
+
+    /** Applies a command of the operator at once, and returns the id in its answer. */
+    long command(final IngressMessage request) {
+        final AdminResult result = (AdminResult) ask(request);
+        if (result.reason != RejectReason.NONE) {
+            throw new IllegalStateException("the balancer refuses a setting: " + result.reason);
+        }
+        return result.id;
+    }
+
+    // ---- what the state machine says
+
+    @Override
+    public void send(final EgressMessage message) {
+        if (message.sessionId == OPERATOR) {
+            answer = message;
+        } else {
+            publisher.send(message);
+        }
+    }
+
+    @Override
+    public void scheduleTimer(final long newTimerId, final long delayNs) {
+        timerId = newTimerId;
+        timer.set(time.nowNs() + delayNs);
+    }
+
+    @Override
+    public void closeSession(final long sessionId) {
+        throw new IllegalStateException("the balancer closes session " + sessionId);
+    }
+
+    @Override
+    public void digestMarked(
+            final long entries, final long rollingDigest, final long structuralDigest) {}
+
+    // ---- what the publisher needs
+
+    @Override
+    public boolean isLeader() {
+        return true;
+    }
+
+    @Override
+    public boolean isOpen(final long sessionId) {
+        return true;
+    }
+
+    @Override
+    public int offer(
+            final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+        final Session session = sessions.get((int) sessionId - 1);
+        session.out.send(buffer, offset, length, session.peer);
+        return Outbox.SENT;
+    }
+
+    @Override
+    public void onDigestMarked(
+            final long entries, final long rollingDigest, final long structuralDigest) {}
+
+    @Override
+    public void onKeyMissing(final String workerName) {}
+
+    @Override
+    public void onOversizedEgress(final int length) {
+        throw new IllegalStateException("the balancer sends a message of " + length + " bytes");
+    }
+
+    @Override
+    public void onUndecodable() {
+        throw new IllegalStateException("the balancer cannot decode a message");
+    }
+
+    @Override
+    public void onInternalError(final Throwable failure) {
+        throw new IllegalStateException("the balancer fails to decode a message", failure);
+    }
+}
