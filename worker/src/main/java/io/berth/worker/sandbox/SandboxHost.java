@@ -127,11 +127,11 @@ public final class SandboxHost implements SandboxRuntime {
     @Override
     public void startSandbox(final StartSandboxDecoder command) {
         final SandboxKind kind = command.kind();
+        final SandboxSpec spec = SandboxSpec.of(command);
         if (kind == SandboxKind.SYNTHETIC) {
-            synthetic.start(command.sandboxId(), command.sandboxSlots(), command.startUpNs());
+            watch(spec, synthetic.start(spec.id(), spec.slots(), command.startUpNs(), spec.code()));
             return;
         }
-        final SandboxSpec spec = SandboxSpec.of(command);
         final ActiveSandbox.Starter starter =
                 kind == SandboxKind.HANDLER
                         ? handlers
@@ -146,12 +146,18 @@ public final class SandboxHost implements SandboxRuntime {
         try {
             final ActiveSandbox sandbox = starter.start(spec, notices, output);
             active.put(spec.id(), new Held(sandbox, new Run[spec.slots()]));
-            if (meter != null && sandbox instanceof Metered metered) {
-                meter.watch(spec.id(), metered);
+            if (sandbox instanceof Metered metered) {
+                watch(spec, metered);
             }
         } catch (final Throwable problem) { // no thread to be had
             output.close();
             notices.startFailed(spec, StartProblem.of(spec, true, problem));
+        }
+    }
+
+    private void watch(final SandboxSpec spec, final Metered sandbox) {
+        if (meter != null && sandbox != null) {
+            meter.watch(spec.id(), sandbox);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.berth.worker.sandbox;
 
 import io.berth.schemas.payload.RunDecoder;
+import io.berth.worker.load.Metered;
 import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxListener;
 import java.nio.charset.StandardCharsets;
@@ -37,10 +38,13 @@ public final class SyntheticSandboxes {
         return sandboxes.containsKey(sandboxId);
     }
 
-    void start(final long sandboxId, final int sandboxSlots, final long startUpNs) {
-        final Sandbox sandbox = new Sandbox(sandboxId, sandboxSlots);
+    /** Returns what the meter is to read, or null if the code declares no CPU. */
+    Metered start(
+            final long sandboxId, final int sandboxSlots, final long startUpNs, final String code) {
+        final Sandbox sandbox = new Sandbox(sandboxId, sandboxSlots, DeclaredCpu.of(code, clock));
         sandboxes.put(sandboxId, sandbox);
         timers.arm(sandbox, clock.nanoTime() + Math.max(0, startUpNs));
+        return sandbox.cpu;
     }
 
     void stop(final long sandboxId) {
@@ -64,6 +68,7 @@ public final class SyntheticSandboxes {
                         ? resultOf(payload, offset, length)
                         : runTimeNs < 0 ? NOT_UNDERSTOOD : ASKED_TO_FAIL;
         timers.arm(run, clock.nanoTime() + Math.max(0, runTimeNs));
+        run.sandbox.runsChanged(1);
     }
 
     private static byte[] resultOf(final DirectBuffer payload, final int offset, final int length) {
@@ -95,6 +100,7 @@ public final class SyntheticSandboxes {
                 due = timers.takeDue(nowNs)) {
             work++;
             if (due instanceof Run run) {
+                run.sandbox.runsChanged(-1);
                 listener.onRunEnded(
                         nowNs, run.sandbox.id, run.slot, run.token, run.returned, run.result);
             } else {
@@ -115,13 +121,21 @@ public final class SyntheticSandboxes {
     private static final class Sandbox extends TimerHeap.Timer {
         private final long id;
         private final Run[] runs;
+        private final DeclaredCpu cpu;
         private boolean stopping;
 
-        Sandbox(final long id, final int sandboxSlots) {
+        Sandbox(final long id, final int sandboxSlots, final DeclaredCpu cpu) {
+            this.cpu = cpu;
             this.id = id;
             runs = new Run[sandboxSlots];
             for (int i = 0; i < sandboxSlots; i++) {
                 runs[i] = new Run(this, i);
+            }
+        }
+
+        void runsChanged(final int by) {
+            if (cpu != null) {
+                cpu.runsChanged(by);
             }
         }
 
