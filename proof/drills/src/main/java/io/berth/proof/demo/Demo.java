@@ -1,6 +1,7 @@
 package io.berth.proof.demo;
 
 import io.berth.client.CellStatus;
+import io.berth.client.WorkerInfo;
 import io.berth.ops.cluster.NodeView;
 import io.berth.ops.cluster.Signal;
 import io.berth.ops.output.ProgressLine;
@@ -11,6 +12,7 @@ import io.berth.proof.load.ClientLoadTarget;
 import io.berth.proof.load.LoadTally;
 import io.berth.proof.load.PlacementGap;
 import io.berth.proof.replay.PlanSchedule;
+import io.berth.proof.trace.CpuMix;
 import io.berth.proof.trace.ReplayPlan;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The whole of Berth in a minute: a local cluster, the invocations of a real cloud, a leader killed
@@ -32,6 +35,7 @@ public final class Demo extends Harness {
     private static final Duration DOWN = Duration.ofSeconds(3);
     private static final Duration SETTLE_LIMIT = Duration.ofSeconds(5);
     private static final long GAP_WINDOW_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long SAMPLE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ReplayPlan plan;
     private final String failoverProfile;
@@ -39,7 +43,9 @@ public final class Demo extends Harness {
     private final Path directory;
     private final PrintStream out;
     private final ProgressLine progress;
+    private final Evenness evenness = new Evenness();
     private BackgroundLoad load;
+    private long sampledNs;
     private long shownNs;
     private long shownBegun;
 
@@ -66,16 +72,19 @@ public final class Demo extends Harness {
 
     /** Runs it all. */
     public DemoReport run() {
-        describePlan();
+        final int cores = ModelledCpus.cores(plan, WORKERS);
+        describePlan(cores);
         start(
                 newCluster()
                         .nodes(NODES)
                         .workers(WORKERS)
                         .directory(directory)
                         .workersHaveRoom()
+                        .workerProperty("berth.worker.cores", Integer.toString(cores))
+                        .workerProperty("berth.worker.speed", "1000")
                         .failoverProfile(failoverProfile));
         final PlanSchedule schedule = new PlanSchedule(plan);
-        schedule.functions().forEach(operator()::createFunction);
+        ModelledCpus.functions(plan).forEach(operator()::createFunction);
         RecordedLimits.inForce(cluster().history().drill(), operator());
         step("registered %d functions", plan.functions().size());
         final LoadTally tally = new LoadTally();
@@ -84,6 +93,7 @@ public final class Demo extends Harness {
         plan.functions().forEach(function -> target.function(function.tenant(), function.name()));
         load = own(new BackgroundLoad(schedule, target, CALL_DEADLINE, tally.andThen(gap)));
         final long startNs = load.startNs();
+        sampledNs = startNs;
         long gapNs = 0;
         try {
             if (kills) {
@@ -112,18 +122,40 @@ public final class Demo extends Harness {
                 TimeUnit.NANOSECONDS.toMillis(gapNs),
                 judge(true),
                 NODES,
-                WORKERS);
+                WORKERS,
+                evenness);
     }
 
     private void awaitLoad(final String what, final BooleanSupplier condition) {
-        await(LIMIT.plusNanos(plan.lengthNs()), () -> what, condition);
+        await(
+                LIMIT.plusNanos(plan.lengthNs()),
+                () -> what,
+                () -> {
+                    sampleLoad();
+                    return condition.getAsBoolean();
+                });
+    }
+
+    /** The fail-over is not sampled, since a question without a leader would delay its timing. */
+    private void sampleLoad() {
+        if (isPast(sampledNs + SAMPLE_NS) && !isPast(load.startNs() + plan.lengthNs())) {
+            sampledNs = System.nanoTime();
+            evenness.add(
+                    operator().listWorkers().stream()
+                            .filter(worker -> worker.cpu() != null)
+                            .collect(
+                                    Collectors.toMap(
+                                            WorkerInfo::name,
+                                            WorkerInfo::cpu,
+                                            (one, other) -> other)));
+        }
     }
 
     private static boolean isPast(final long momentNs) {
         return System.nanoTime() - momentNs >= 0;
     }
 
-    private void describePlan() {
+    private void describePlan(final int cores) {
         final int factor = plan.settings().factor();
         out.printf(
                 "replaying %d minutes of the Azure Functions trace of 2019 (from minute %d of the day), %d times faster:%n",
@@ -144,6 +176,9 @@ public final class Demo extends Harness {
                 plan.cappedRuns(),
                 plan.settings().keepAliveMs() / 1_000,
                 plan.settings().startUpMs());
+        out.printf(
+                "  the CPU is modelled: each worker declares %d cores, and a call declares a share that it does not use;%n  %s%n",
+                cores, CpuMix.DESCRIPTION);
     }
 
     /** It comes back when another one has led for a while. @return when it was killed. */

@@ -21,6 +21,7 @@ import java.util.Map;
  * @param soundness of the cell at the end.
  * @param nodes node processes.
  * @param workers worker processes.
+ * @param evenness of the load on their modelled CPUs.
  */
 public record DemoReport(
         int invocations,
@@ -29,7 +30,8 @@ public record DemoReport(
         long failoverGapMs,
         Soundness soundness,
         int nodes,
-        int workers) {
+        int workers,
+        Evenness evenness) {
     private static final double LEAST_COMPLETED = 0.995;
 
     private int unanswered() {
@@ -82,6 +84,7 @@ public record DemoReport(
         map.put("digestsEqual", soundness.digestsEqual());
         map.put("nodes", nodes);
         map.put("workers", workers);
+        map.put("modelledLoad", evenness.toMap());
         return map;
     }
 
@@ -119,6 +122,8 @@ public record DemoReport(
                 "%s  (p50 / p99 / p99.9 / max, from the intended start)",
                 tally.placement().toText());
         line(out, "total", "%s  (run time included)", tally.total().toText());
+        line(out, "load", "%s", evenness.loadsText());
+        line(out, "uneven", "%s", evenness.unevenText());
         line(
                 out,
                 "leader kills",

@@ -38,7 +38,8 @@ class DemoReportTest {
                         "failoverGapMs",
                         "digestsEqual",
                         "nodes",
-                        "workers"),
+                        "workers",
+                        "modelledLoad"),
                 List.copyOf(map.keySet()));
         assertEquals(
                 List.of("p50", "p99", "p999", "max"),
@@ -111,6 +112,7 @@ class DemoReportTest {
                         digestsEqual,
                         HistoryChecker.check(List.of(), CheckerSettings.strict())),
                 3,
-                3);
+                3,
+                new Evenness());
     }
 }
