@@ -64,6 +64,7 @@ import picocli.CommandLine.Option;
     BenchProcessCommand.class,
     BenchPerSandboxCommand.class,
     BenchFrontEndCommand.class,
+    BenchBalanceCommand.class,
     HelpCommand.class
 })
 public final class BenchCommand extends ReportingCommand implements ProofCommand {

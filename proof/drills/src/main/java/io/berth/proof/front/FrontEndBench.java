@@ -94,7 +94,7 @@ public final class FrontEndBench extends Harness {
                                         false,
                                         Map.of(BareServer.PORT, Integer.toString(port))));
         subjects.put(BARE, invocations("http://127.0.0.1:" + port, "none"));
-        final Wrk wrk = new Wrk(scratch);
+        final Wrk wrk = own(new Wrk(scratch, HttpCaller.PAYLOAD));
         warmUp(wrk, SYNTHETIC);
         warmUp(wrk, BARE);
         measureLatency();

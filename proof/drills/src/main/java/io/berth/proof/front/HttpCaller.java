@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
 /** Invokes over one connection. An HTTP library would cost more than what is measured. */
-final class HttpCaller implements AutoCloseable {
+public final class HttpCaller implements AutoCloseable {
     /** JSON, and for a synthetic function no time. */
     static final String PAYLOAD = "0";
 
@@ -28,7 +28,7 @@ final class HttpCaller implements AutoCloseable {
     private final URI url;
     private final byte[] buffer = new byte[4_096];
 
-    HttpCaller(final URI url) {
+    public HttpCaller(final URI url) {
         this.url = url;
     }
 
@@ -36,7 +36,7 @@ final class HttpCaller implements AutoCloseable {
      * Connects at the first call, and names the call as SDKs do. Throws unless the function has
      * returned.
      */
-    void call() {
+    public void call() {
         final Random random = ThreadLocalRandom.current();
         final String request =
                 "POST "

@@ -1,0 +1,98 @@
+package io.berth.proof.balance;
+
+import io.berth.ops.output.Choices;
+import io.berth.ops.output.ReportText;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * One figure of Berth beside its reference, with the target for their ratio.
+ *
+ * @param against what the reference is: a peer, or Berth under other conditions.
+ * @param berth the median of the rounds, as is {@code reference}.
+ * @param ratio the median of the rounds' ratios; NaN if a side completed no call in a round.
+ */
+public record Comparison(
+        Part part,
+        String name,
+        String unit,
+        String against,
+        double berth,
+        double reference,
+        double ratio,
+        Bound bound) {
+    /** The lowest or the highest ratio that meets a target. */
+    public record Bound(boolean isLowest, double ratio) {
+        static Bound atLeast(final double ratio) {
+            return new Bound(true, ratio);
+        }
+
+        static Bound atMost(final double ratio) {
+            return new Bound(false, ratio);
+        }
+
+        public String text() {
+            return (isLowest ? "at least " : "at most ") + ReportText.of(ratio);
+        }
+    }
+
+    /** The arrays have one figure for each round. */
+    static Comparison of(
+            final Part part,
+            final String name,
+            final String unit,
+            final String against,
+            final double[] berth,
+            final double[] reference,
+            final Bound bound) {
+        // Without a completed call a latency is 0, which must not count as fast.
+        final boolean isMeasured =
+                Arrays.stream(reference).allMatch(figure -> figure > 0)
+                        && (bound.isLowest()
+                                || Arrays.stream(berth).allMatch(figure -> figure > 0));
+        final double[] ratios =
+                IntStream.range(0, berth.length)
+                        .mapToDouble(i -> berth[i] / reference[i])
+                        .toArray();
+        return new Comparison(
+                part,
+                name,
+                unit,
+                against,
+                median(berth),
+                median(reference),
+                isMeasured ? median(ratios) : Double.NaN,
+                bound);
+    }
+
+    private static double median(final double[] figures) {
+        final double[] sorted = Arrays.stream(figures).sorted().toArray();
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    public boolean isMet() {
+        return bound.isLowest() ? ratio >= bound.ratio() : ratio <= bound.ratio();
+    }
+
+    public String ratioText() {
+        return Double.isNaN(ratio) ? "-" : ReportText.decimal(2, ratio);
+    }
+
+    /** Has the keys of the other benchmarks' targets, and the figures behind them. */
+    public Map<String, Object> toMap() {
+        final Map<String, Object> map = new LinkedHashMap<>();
+        map.put("part", Choices.nameOf(part));
+        map.put("name", name);
+        map.put("unit", unit);
+        map.put("berth", berth);
+        map.put("against", against);
+        map.put("reference", reference);
+        map.put("ratio", Double.isNaN(ratio) ? null : ratio);
+        map.put("bound", bound.text());
+        map.put("measured", ratioText());
+        map.put("met", isMet());
+        return map;
+    }
+}

@@ -1,0 +1,174 @@
+package io.berth.proof.balance;
+
+import io.berth.ops.CheckFailed;
+import io.berth.ops.output.PlainText;
+import io.berth.transport.FreePorts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a user would run instead of Berth: two servers behind HAProxy or nginx, on loopback. */
+final class Peers implements AutoCloseable {
+    /**
+     * The best setting for a server that computes on one CPU: one request runs, and one is ready.
+     */
+    static final int COMPUTING_REQUESTS = 2;
+
+    static final int UNLIMITED_REQUESTS = 0;
+
+    private static final String LOOPBACK = "127.0.0.1";
+
+    private static final String HAPROXY =
+            """
+            global
+                maxconn 1000
+            defaults
+                mode http
+                http-reuse always
+                timeout connect 5s
+                timeout queue 60s
+                timeout client 60s
+                timeout server 60s
+            listen function
+                bind 127.0.0.1:%1$d
+                balance leastconn
+                server first 127.0.0.1:%2$d maxconn %4$d
+                server second 127.0.0.1:%3$d maxconn %4$d
+            """;
+
+    /** One process, as with the default of one worker. Paths are relative to its directory. */
+    private static final String NGINX =
+            """
+            daemon off;
+            master_process off;
+            pid nginx.pid;
+            error_log stderr;
+            events {}
+            http {
+                access_log off;
+                client_body_temp_path body;
+                proxy_temp_path proxy;
+                fastcgi_temp_path fastcgi;
+                scgi_temp_path scgi;
+                uwsgi_temp_path uwsgi;
+                keepalive_requests 1000000000;
+                upstream servers {
+                    server 127.0.0.1:%2$d;
+                    server 127.0.0.1:%3$d;
+                    keepalive 128;
+                    keepalive_requests 1000000000;
+                }
+                server {
+                    listen 127.0.0.1:%1$d;
+                    location / {
+                        proxy_pass http://servers;
+                        proxy_http_version 1.1;
+                        proxy_set_header Connection "";
+                    }
+                }
+            }
+            """;
+
+    private final Testbed bed;
+    private final Host host;
+    private final Processes processes;
+    private final FreePorts ports = new FreePorts();
+
+    Peers(final Testbed bed) {
+        this.bed = bed;
+        host = bed.host();
+        processes = bed.processes();
+    }
+
+    /** Starts a Python server of the function on the CPU of each worker; returns their ports. */
+    List<Integer> pythonServers(final String function) throws IOException {
+        final String script = bed.write(".py", function + Scripts.PYTHON_SERVER).toString();
+        final List<Integer> servers = new ArrayList<>();
+        for (int worker = 0; worker < 2; worker++) {
+            final int port = ports.next();
+            serve(
+                    "the Python server",
+                    port,
+                    host.onCpuOf(worker, host.program("python3"), script, Integer.toString(port)));
+            servers.add(port);
+        }
+        return servers;
+    }
+
+    /**
+     * @param requests that each server gets concurrently; HAProxy queues the others.
+     */
+    URI haproxy(final List<Integer> servers, final int requests) throws IOException {
+        final int port = ports.next();
+        final Path settings =
+                bed.write(
+                        ".cfg", HAPROXY.formatted(port, servers.get(0), servers.get(1), requests));
+        return serve(
+                "HAProxy",
+                port,
+                List.of(host.program("haproxy"), "-db", "-f", settings.toString()));
+    }
+
+    /** HAProxy before two new servers of a function that computes. */
+    URI haproxy(final String function) throws IOException {
+        return haproxy(pythonServers(function), COMPUTING_REQUESTS);
+    }
+
+    /** Starts nginx before two Node servers of the function. */
+    URI nginx(final String function) throws IOException {
+        final String script = bed.write(".cjs", function + Scripts.NODE_SERVER).toString();
+        final List<Integer> servers = List.of(ports.next(), ports.next());
+        for (final int server : servers) {
+            serve(
+                    "the Node server",
+                    server,
+                    List.of(host.program("node"), script, Integer.toString(server)));
+        }
+        final int port = ports.next();
+        final Path settings =
+                bed.write(".conf", NGINX.formatted(port, servers.get(0), servers.get(1)));
+        return serve(
+                "nginx",
+                port,
+                List.of(
+                        host.program("nginx"),
+                        "-p",
+                        settings.getParent().toString(),
+                        "-c",
+                        settings.toString()));
+    }
+
+    private URI serve(final String name, final int port, final List<String> command)
+            throws IOException {
+        final Path log = bed.write(".log", "");
+        final Process process = processes.start(command, log);
+        bed.await(name + " to listen", () -> !process.isAlive() || listens(port));
+        if (!process.isAlive()) {
+            throw new CheckFailed(
+                    name
+                            + " has exited: "
+                            + PlainText.printable(String.join(" ", Files.readAllLines(log))));
+        }
+        return URI.create("http://" + LOOPBACK + ":" + port + "/");
+    }
+
+    private static boolean listens(final int port) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(LOOPBACK, port));
+            return true;
+        } catch (final IOException notYet) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        processes.close();
+    }
+}

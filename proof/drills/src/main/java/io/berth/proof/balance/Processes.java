@@ -1,0 +1,43 @@
+package io.berth.proof.balance;
+
+import io.berth.ops.CheckFailed;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Processes that end together. Any thread may close them, and they do not outlive this JVM. */
+final class Processes implements AutoCloseable {
+    private final Host host;
+    private final List<Process> started = new ArrayList<>();
+    private boolean isClosed;
+
+    Processes(final Host host) {
+        this.host = host;
+    }
+
+    /** The kernel ends the process with the calling thread, even if the JVM is killed. */
+    synchronized Process start(final List<String> command, final Path log) throws IOException {
+        if (isClosed) {
+            throw new CheckFailed("stopped");
+        }
+        final List<String> bound =
+                new ArrayList<>(List.of(host.program("setpriv"), "--pdeathsig", "KILL"));
+        bound.addAll(command);
+        final Process process =
+                new ProcessBuilder(bound)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        started.add(process);
+        return process;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        started.forEach(Process::destroyForcibly);
+        started.forEach(process -> process.onExit().join());
+        started.clear();
+    }
+}

@@ -1,0 +1,140 @@
+package io.berth.proof.balance;
+
+import io.berth.ops.output.Choices;
+import io.berth.proof.balance.Comparison.Bound;
+import io.berth.proof.front.Turn;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/** Runs the turns of one part, and collects its comparisons and failed calls. */
+final class Rounds {
+    /** Work that loads a server and reports what its callers measured. */
+    interface Load {
+        Turn run() throws IOException;
+    }
+
+    /** The turns of Berth and of its reference, round by round. */
+    record Pairs(String against, List<Turn> berth, List<Turn> reference) {
+        Pairs(final String against) {
+            this(against, new ArrayList<>(), new ArrayList<>());
+        }
+
+        void add(final Turn ofBerth, final Turn ofReference) {
+            berth.add(ofBerth);
+            reference.add(ofReference);
+        }
+    }
+
+    private final Testbed bed;
+    private final Part part;
+    private final int count;
+    private final int turnSeconds;
+    private final List<Comparison> comparisons = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+
+    Rounds(final Testbed bed, final Part part, final int count, final int turnSeconds) {
+        this.bed = bed;
+        this.part = part;
+        this.count = count;
+        this.turnSeconds = turnSeconds;
+    }
+
+    int count() {
+        return count;
+    }
+
+    int turnSeconds() {
+        return turnSeconds;
+    }
+
+    /** Runs one load on an idle cluster, so that no side pays for the turn before. */
+    Turn run(final String what, final Load load) throws IOException {
+        bed.awaitIdle();
+        return runConcurrently(what, load);
+    }
+
+    /** Runs one load, measured or not, and notes the calls that failed in it. */
+    Turn runConcurrently(final String what, final Load load) throws IOException {
+        final String step = Choices.nameOf(part) + ": " + what;
+        bed.step(step);
+        final Turn turn = load.run();
+        bed.failIfClosed();
+        if (turn.failed() > 0) {
+            failures.add(turn.failed() + " in " + step);
+        }
+        return turn;
+    }
+
+    /** Berth and its reference take turns. The first round only warms them up. */
+    Pairs inTurns(final String what, final Load berth, final String against, final Load reference)
+            throws IOException {
+        final Pairs pairs = new Pairs(against);
+        for (int round = 0; round <= count; round++) {
+            final String name = what + (round == 0 ? ", warm-up" : ", round " + round);
+            final Turn ofBerth = run(name + ", Berth", berth);
+            final Turn ofReference = run(name + ", " + against, reference);
+            if (round > 0) {
+                pairs.add(ofBerth, ofReference);
+            }
+        }
+        return pairs;
+    }
+
+    void rate(final String name, final Pairs pairs, final double atLeast) {
+        compare(name, "calls/s", pairs, Turn::callsPerSecond, Bound.atLeast(atLeast));
+    }
+
+    void p50(final String name, final Pairs pairs, final double atMost) {
+        compare(name, "p50 ms", pairs, Turn::p50Ms, Bound.atMost(atMost));
+    }
+
+    void p99(final String name, final Pairs pairs, final double atMost) {
+        compare(name, "p99 ms", pairs, Turn::p99Ms, Bound.atMost(atMost));
+    }
+
+    private void compare(
+            final String name,
+            final String unit,
+            final Pairs pairs,
+            final ToDoubleFunction<Turn> figure,
+            final Bound bound) {
+        comparisons.add(
+                Comparison.of(
+                        part,
+                        name,
+                        unit,
+                        pairs.against(),
+                        pairs.berth().stream().mapToDouble(figure).toArray(),
+                        pairs.reference().stream().mapToDouble(figure).toArray(),
+                        bound));
+    }
+
+    /** For a case that can happen only once, since it needs cold functions. */
+    void once(
+            final String name,
+            final String unit,
+            final double berth,
+            final String against,
+            final double reference,
+            final double atLeast) {
+        comparisons.add(
+                Comparison.of(
+                        part,
+                        name,
+                        unit,
+                        against,
+                        new double[] {berth},
+                        new double[] {reference},
+                        Bound.atLeast(atLeast)));
+    }
+
+    List<Comparison> comparisons() {
+        return comparisons;
+    }
+
+    List<String> failures() {
+        return failures;
+    }
+}

@@ -1,0 +1,175 @@
+package io.berth.proof.balance;
+
+import static io.berth.proof.balance.Testbed.verified;
+
+import io.berth.code.FunctionRuntime;
+import io.berth.proof.balance.Rounds.Load;
+import io.berth.proof.balance.Rounds.Pairs;
+import io.berth.proof.front.Turn;
+import io.berth.proof.front.Wrk;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The twelve cases with short calls: beside HAProxy, beside nginx, and bursts. */
+final class StandardCases {
+    private static final int MANY = 64;
+    private static final int NEIGHBOURS = 48;
+    private static final int SPINNERS = 8;
+    private static final int COLD_FUNCTIONS = 60;
+    private static final int WAITING_CALLERS = 50;
+
+    /** The optimising compiler needs this many turns for the path of an empty call. */
+    private static final int COMPILING_TURNS = 7;
+
+    private final Testbed bed;
+    private final Rounds rounds;
+    private final Wrk wrk;
+
+    /** The time that Berth gets to notice a change of load. */
+    private final int settleSeconds;
+
+    StandardCases(final Testbed bed, final Rounds rounds) throws IOException {
+        this.bed = bed;
+        this.rounds = rounds;
+        wrk = bed.wrk();
+        settleSeconds = Math.min(2, rounds.turnSeconds());
+    }
+
+    private Load load(final URI url, final int callers) {
+        return () -> {
+            final Turn turn = wrk.run(url, callers, rounds.turnSeconds());
+            // wrk abandons its last calls. One more call waits behind them, and so ends the turn.
+            Callers.start(List.of(url), 1, 0).finish();
+            return turn;
+        };
+    }
+
+    private void warmUp(final URI url, final int callers, final int turns) throws IOException {
+        rounds.run("warm-up", () -> wrk.run(url, callers, turns * rounds.turnSeconds()));
+    }
+
+    /** A Python function of 5 ms on two workers with one CPU each. */
+    void besideHaproxy(final Peers peers) throws IOException {
+        final String source = bed.computing(5);
+        final URI berth = verified(bed.deployPython("compute", source));
+        final URI peer = verified(peers.haproxy(source));
+        warmUp(berth, 1, 2);
+        final Pairs two = rounds.inTurns("2 callers", load(berth, 2), "HAProxy", load(peer, 2));
+        rounds.rate("2 callers", two, 0.9);
+        rounds.p50("1 caller, one CPU is taken", withATakenCpu(berth), 1.3);
+
+        final Turn burst = rounds.run("64 callers arrive", load(berth, MANY));
+        final Turn peerBurst = rounds.run("64 callers arrive, HAProxy", load(peer, MANY));
+        rounds.once(
+                "64 callers arrive together",
+                "calls/s",
+                burst.callsPerSecond(),
+                "HAProxy",
+                peerBurst.callsPerSecond(),
+                0.8);
+        final Pairs many =
+                rounds.inTurns("64 callers", load(berth, MANY), "HAProxy", load(peer, MANY));
+        rounds.rate("64 callers", many, 0.85);
+        rounds.p99("64 callers", many, 1.5);
+        rounds.p50("empty function, 48 others", besideBusyNeighbour(berth), 3);
+    }
+
+    /** Each CPU is taken in turn, since the function may run on either; the worse turn counts. */
+    private Pairs withATakenCpu(final URI berth) throws IOException {
+        final Pairs pairs = new Pairs("no load");
+        for (int round = 0; round < rounds.count(); round++) {
+            final Turn quiet = rounds.run("1 caller", load(berth, 1));
+            pairs.add(
+                    Stream.of(whileTaken(berth, 0), whileTaken(berth, 1))
+                            .max(Comparator.comparingDouble(Turn::p50Ms))
+                            .orElseThrow(),
+                    quiet);
+        }
+        return pairs;
+    }
+
+    private Turn whileTaken(final URI berth, final int worker) throws IOException {
+        final String what = "1 caller, the CPU of worker " + worker + " is taken";
+        try (Processes rivals = bed.compete(worker, SPINNERS, "/bin/sh", "-c", Scripts.SPINNER)) {
+            rounds.run(what, () -> wrk.run(berth, 1, settleSeconds));
+            return rounds.run(what, load(berth, 1));
+        }
+    }
+
+    private Pairs besideBusyNeighbour(final URI neighbour) throws IOException {
+        final URI empty = verified(bed.deployPython("empty", Scripts.PYTHON_EMPTY));
+        warmUp(empty, 1, 1);
+        final Pairs pairs = new Pairs("alone");
+        for (int round = 0; round < rounds.count(); round++) {
+            final Turn alone = rounds.run("empty function alone", load(empty, 1));
+            final Process others =
+                    wrk.start(neighbour, NEIGHBOURS, settleSeconds + rounds.turnSeconds() + 1);
+            bed.pass(Duration.ofSeconds(settleSeconds));
+            pairs.add(rounds.runConcurrently("empty function, 48 others", load(empty, 1)), alone);
+            rounds.runConcurrently("the 48 others", () -> wrk.finish(others));
+        }
+        return pairs;
+    }
+
+    /** An empty Node function, which shows what the path of a call costs. */
+    void besideNginx(final Peers peers) throws IOException {
+        final URI berth =
+                verified(bed.deploy("hello", FunctionRuntime.NODE, Scripts.NODE_EMPTY).get(0));
+        final URI peer = verified(peers.nginx(Scripts.NODE_EMPTY));
+        warmUp(berth, 8, COMPILING_TURNS);
+        rounds.p50(
+                "1 caller", rounds.inTurns("1 caller", load(berth, 1), "nginx", load(peer, 1)), 2);
+
+        // Before the 64 callers, whose sandboxes would stay.
+        final Pairs scaling = new Pairs("8 callers");
+        for (int round = 0; round < rounds.count(); round++) {
+            scaling.reference().add(rounds.run("8 callers", load(berth, 8)));
+        }
+        final Pairs many =
+                rounds.inTurns("64 callers", load(berth, MANY), "nginx", load(peer, MANY));
+        scaling.berth().addAll(many.berth());
+        rounds.rate("64 callers", many, 0.6);
+        rounds.p99("64 callers", many, 2);
+        rounds.rate("64 callers", scaling, 1);
+    }
+
+    void bursts() throws IOException {
+        bed.step("bursts: creating %d functions", COLD_FUNCTIONS);
+        // Each has other code, so that no start profits from an earlier one.
+        final List<URI> cold =
+                IntStream.range(0, COLD_FUNCTIONS)
+                        .mapToObj(
+                                i ->
+                                        bed.deployPython(
+                                                "cold-" + i,
+                                                Scripts.PYTHON_EMPTY + "# " + i + "\n"))
+                        .toList();
+        final Turn burst =
+                rounds.run("60 cold functions", () -> Callers.start(cold, 1, 0).finish());
+        rounds.once(
+                "60 cold functions together",
+                "responses",
+                COLD_FUNCTIONS - burst.failed(),
+                "ideal",
+                COLD_FUNCTIONS,
+                1);
+
+        final URI waiting = verified(bed.deployPython("waiting", Scripts.PYTHON_WAITING));
+        final Turn ideal =
+                new Turn(
+                        WAITING_CALLERS * 1e3 / Scripts.WAIT_MS,
+                        Scripts.WAIT_MS,
+                        Scripts.WAIT_MS,
+                        0);
+        warmUp(waiting, WAITING_CALLERS, 1);
+        rounds.rate(
+                "50 callers, 100 ms of sleep",
+                rounds.inTurns("50 callers", load(waiting, WAITING_CALLERS), "ideal", () -> ideal),
+                0.9);
+    }
+}

@@ -1,0 +1,149 @@
+package io.berth.proof.balance;
+
+import io.berth.client.CellStatus;
+import io.berth.client.FunctionSettings;
+import io.berth.code.FileTrees;
+import io.berth.code.FunctionRuntime;
+import io.berth.ops.cluster.LocalProcess;
+import io.berth.proof.front.HttpCaller;
+import io.berth.proof.front.Wrk;
+import io.berth.proof.harness.Harness;
+import io.berth.proof.process.ProcessFunctions;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A cluster with the settings of {@code berth cluster start}, and all that runs beside it. */
+final class Testbed extends Harness {
+    private static final int WORKER_MEMORY_MB = 8_192;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final Host host;
+    private Path scratch;
+    private long stepsPerSecond;
+
+    Testbed(final Host host, final Consumer<String> steps) {
+        super(steps);
+        this.host = host;
+    }
+
+    void start(final Part.Layout layout) throws IOException {
+        final Path directory = Files.createTempDirectory("berth-bench-");
+        own(() -> FileTrees.delete(directory));
+        scratch = directory;
+        if (layout.isPinned()) {
+            // Before the cluster starts, while the machine is still quiet.
+            stepsPerSecond =
+                    Long.parseLong(host.run(host.program("python3"), "-c", Scripts.CALIBRATION));
+        }
+        start(
+                newCluster()
+                        .records(false)
+                        .workers(layout.workers())
+                        .frontEnds(layout.frontEnds())
+                        .workerMemoryMb(WORKER_MEMORY_MB));
+        for (int worker = 0; layout.isPinned() && worker < layout.workers(); worker++) {
+            pin(worker);
+        }
+    }
+
+    /** Sandboxes inherit the affinity of their worker. */
+    private void pin(final int worker) {
+        final LocalProcess process = cluster().worker(worker);
+        final String pid = Long.toString(process.identity().orElseThrow().pid());
+        await(
+                "taskset to pin " + process.name(),
+                () -> {
+                    try {
+                        host.run(
+                                host.program("taskset"), "-a", "-c", "-p", host.cpuOf(worker), pid);
+                        return true;
+                    } catch (final IOException threadHasEnded) {
+                        cluster().failIfEnded(List.of(process));
+                        return false;
+                    }
+                });
+    }
+
+    /** Waits until the cluster has done what the last turn left, such as starts of sandboxes. */
+    void awaitIdle() {
+        await(
+                "the cluster to become idle",
+                () -> {
+                    final CellStatus status = operator().status();
+                    return status.queued() + status.sandboxesStarting() == 0
+                            && cluster().sumOfWorkers("berth-worker-running") == 0;
+                });
+    }
+
+    Host host() {
+        return host;
+    }
+
+    /** An empty group of processes, which ends with the testbed at the latest. */
+    Processes processes() {
+        return own(new Processes(host));
+    }
+
+    Wrk wrk() throws IOException {
+        return own(new Wrk(scratch, "{\"name\":\"a\"}"));
+    }
+
+    Path write(final String suffix, final String text) throws IOException {
+        return Files.writeString(Files.createTempFile(scratch, "peer-", suffix), text);
+    }
+
+    /** Starts other programs on the CPU of a worker. */
+    Processes compete(final int worker, final int copies, final String... command)
+            throws IOException {
+        final Processes rivals = processes();
+        for (int i = 0; i < copies; i++) {
+            rivals.start(host.onCpuOf(worker, command), write(".log", ""));
+        }
+        return rivals;
+    }
+
+    /**
+     * The source of a Python function whose fixed work takes this much CPU time on this machine.
+     */
+    String computing(final int ms) {
+        return Scripts.pythonComputing(ms * stepsPerSecond / 1_000);
+    }
+
+    /** Creates a function without calling it, and returns its URL at each front end. */
+    List<URI> deploy(final String name, final FunctionRuntime runtime, final String source) {
+        final FunctionSettings settings =
+                FunctionSettings.defaults("default", name)
+                        .with(draft -> draft.timeoutNs = TIMEOUT.toNanos());
+        createFunction(
+                ProcessFunctions.script(
+                        cluster(),
+                        settings,
+                        runtime,
+                        runtime == FunctionRuntime.NODE ? "app.js" : "app.py",
+                        source));
+        return cluster().frontEnds().processes().stream()
+                .map(
+                        frontEnd ->
+                                URI.create(
+                                        "http://%s/2015-03-31/functions/%s/invocations"
+                                                .formatted(frontEnd.httpAddress(), name)))
+                .toList();
+    }
+
+    URI deployPython(final String name, final String source) {
+        return deploy(name, FunctionRuntime.PYTHON, source).get(0);
+    }
+
+    /** Throws unless a call returns. A function error has the status 200, so wrk would miss it. */
+    static URI verified(final URI url) {
+        try (HttpCaller caller = new HttpCaller(url)) {
+            caller.call();
+        }
+        return url;
+    }
+}

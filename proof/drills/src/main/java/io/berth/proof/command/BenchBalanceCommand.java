@@ -1,0 +1,137 @@
+package io.berth.proof.command;
+
+import io.berth.ops.CheckFailed;
+import io.berth.ops.UserError;
+import io.berth.ops.command.Checks;
+import io.berth.ops.command.Cleanup;
+import io.berth.ops.command.ReportingCommand;
+import io.berth.ops.output.Choices;
+import io.berth.ops.output.Errors;
+import io.berth.ops.output.Machine;
+import io.berth.ops.output.PlainText;
+import io.berth.ops.output.ProgressLine;
+import io.berth.ops.output.TextTable;
+import io.berth.proof.balance.BalanceBench;
+import io.berth.proof.balance.Comparison;
+import io.berth.proof.balance.Host;
+import io.berth.proof.balance.Part;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code berth bench balance}. */
+@Command(
+        name = "balance",
+        description = {
+            "Measures load balancing over HTTP, in turns with HAProxy (leastconn) and nginx.",
+            "It starts local clusters with default settings, and prints medians, ratios and their targets. It needs Linux, two CPUs, "
+                    + "wrk, haproxy, nginx, node and python3. Exits with 1 when a call fails. Nothing else should run on the machine meanwhile."
+        })
+final class BenchBalanceCommand extends ReportingCommand {
+    @Option(
+            names = "--only",
+            paramLabel = "A,B,…",
+            description =
+                    "Only these parts: haproxy, nginx, bursts, long-calls, mix, unequal, front-ends (default: all).")
+    private String only;
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Measured rounds of each case, 1 to 100 (default: ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    @Option(
+            names = "--turn",
+            paramLabel = "TIME",
+            defaultValue = "3s",
+            description =
+                    "Length of a turn, in whole seconds from 1s to 60s; warm-ups grow with it (default: ${DEFAULT-VALUE}).")
+    private Duration turn;
+
+    @Override
+    protected void execute() {
+        Checks.range("--rounds", rounds, 1, 100);
+        Checks.check(
+                turn.getNano() == 0 && turn.toSeconds() >= 1 && turn.toSeconds() <= 60,
+                "--turn must be whole seconds from 1s to 60s");
+        final List<Part> parts = parts();
+        final Host host = Host.local();
+        host.obstacle(parts)
+                .ifPresent(
+                        obstacle -> {
+                            throw new UserError(obstacle);
+                        });
+
+        final ProgressLine progress = output.progress();
+        final BalanceBench bench =
+                new BalanceBench(host, rounds, (int) turn.toSeconds(), progress::update);
+        final BalanceBench.Report report;
+        try (Cleanup cleanup = new Cleanup("berth-end-bench", bench::close)) {
+            report = bench.run(parts);
+        } catch (final IOException ex) {
+            throw new CheckFailed(Errors.reason(ex), ex);
+        } finally {
+            progress.clear();
+        }
+        print(report.comparisons());
+        final Map<String, Object> json = new LinkedHashMap<>();
+        json.put("machine", Machine.describe());
+        json.put("rounds", rounds);
+        json.put("turnMs", turn.toMillis());
+        json.put("targets", report.comparisons().stream().map(Comparison::toMap).toList());
+        json.put("failures", report.failures());
+        writeJson(json);
+        if (!report.failures().isEmpty()) {
+            throw new CheckFailed("calls failed: " + String.join("; ", report.failures()));
+        }
+    }
+
+    private List<Part> parts() {
+        return only == null
+                ? Choices.of(Part.class)
+                : Stream.of(only.split(",", -1))
+                        .map(BenchBalanceCommand::part)
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
+    private static Part part(final String name) {
+        return Choices.find(Part.class, name.strip())
+                .orElseThrow(
+                        () ->
+                                new UserError(
+                                        "--only: there is no part '"
+                                                + name
+                                                + "'; choose "
+                                                + Choices.either(Part.class)));
+    }
+
+    private void print(final List<Comparison> comparisons) {
+        out.println("machine: " + Machine.describe());
+        out.printf(
+                "rounds: %d, turns of %d s; figures are medians, and a ratio is the median of the rounds' ratios%n",
+                rounds, turn.toSeconds());
+        TextTable.of(comparisons)
+                .column("part", one -> Choices.nameOf(one.part()))
+                .column("case", Comparison::name)
+                .column("figure", Comparison::unit)
+                .column("Berth", one -> PlainText.number(one.berth()))
+                .column("against", Comparison::against)
+                .column("", one -> PlainText.number(one.reference()))
+                .column("ratio", Comparison::ratioText)
+                .column("target", one -> one.bound().text())
+                .column("", one -> one.isMet() ? "met" : "MISSED")
+                .print(out);
+        out.printf(
+                "%d of %d targets are met%n",
+                comparisons.stream().filter(Comparison::isMet).count(), comparisons.size());
+    }
+}

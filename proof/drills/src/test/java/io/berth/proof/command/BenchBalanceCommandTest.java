@@ -1,0 +1,102 @@
+package io.berth.proof.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.berth.ops.Await;
+import io.berth.ops.BerthCommand;
+import io.berth.proof.balance.Host;
+import io.berth.proof.balance.Part;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BenchBalanceCommandTest {
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    private int run(final String options) {
+        return BerthCommand.execute(
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8),
+                ("bench balance " + options).split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--only=mix,ngnix | --only: there is no part 'ngnix'; choose haproxy, nginx, bursts, long-calls, mix, unequal or front-ends",
+                "--rounds=0       | --rounds is 1 to 100",
+                "--turn=1500ms    | --turn must be whole seconds from 1s to 60s",
+            })
+    void shouldTellInOneLineWhatIsWrong(final String options, final String line) {
+        assertEquals(2, run(options));
+        assertEquals("berth: " + line, err.toString(UTF_8).strip());
+    }
+
+    /**
+     * The long calls are left out: they take a minute, and run the same code as the other parts.
+     */
+    @Test
+    @Tag("long")
+    @Timeout(600)
+    void shouldReportEachCaseAndLeaveNoProcess(@TempDir final Path directory) throws IOException {
+        final Optional<String> obstacle = Host.local().obstacle(List.of(Part.values()));
+        assumeTrue(obstacle.isEmpty(), obstacle::get);
+        final List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
+        final Path json = directory.resolve("report.json");
+
+        assertEquals(
+                0,
+                run(
+                        "--only=haproxy,nginx,bursts,mix,unequal,front-ends --rounds=1 --turn=1s --json="
+                                + json),
+                () -> out.toString(UTF_8) + err.toString(UTF_8));
+
+        final Map<String, Integer> cases = new TreeMap<>();
+        for (final JsonNode target : new ObjectMapper().readTree(json.toFile()).get("targets")) {
+            cases.merge(target.get("part").asText(), 1, Integer::sum);
+            assertTrue(
+                    target.get("met").isBoolean() && target.get("reference").asDouble() > 0,
+                    target::toString);
+            assertTrue(out.toString(UTF_8).contains(target.get("name").asText()), target::toString);
+        }
+        assertEquals(
+                Map.of(
+                        "haproxy",
+                        6,
+                        "nginx",
+                        4,
+                        "bursts",
+                        2,
+                        "mix",
+                        4,
+                        "unequal",
+                        4,
+                        "front-ends",
+                        3),
+                cases);
+        assertTrue(
+                Await.until(
+                        Duration.ofSeconds(30),
+                        () -> ProcessHandle.current().descendants().allMatch(before::contains)),
+                "processes are left");
+    }
+}
