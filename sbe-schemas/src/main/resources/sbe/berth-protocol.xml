@@ -1246,6 +1246,16 @@
     <field name="startCause" id="35" type="StartCause" description="why its sandbox was started; NONE: nothing is known of that start"/>
     <field name="policy" id="36" type="PlacementPolicy" description="that chose the worker"/>
     <field name="highLoad" id="37" type="BooleanType" description="whether the fleet was at the high load of the policy"/>
+    <field name="cpuWaitNs" id="41" type="int64" sinceVersion="3" description="how long it waited for CPU"/>
+    <field name="startSlotWaitNs" id="42" type="int64" sinceVersion="3" description="how long it waited for a start slot"/>
+    <field name="bookedCpuWaitNs" id="43" type="int64" sinceVersion="3" description="of a booking: how long the queue of its function waited for CPU while it was held"/>
+    <field name="availableCpu" id="44" type="int32" sinceVersion="3" description="millicores that other programs left on its worker at its placement; 0: not known"/>
+    <field name="cpuDemand" id="45" type="int32" sinceVersion="3" description="millicores that calls and starts needed there, this call included"/>
+    <field name="amongBookings" id="46" type="BooleanType" sinceVersion="3" description="whether the request asked for a booking, and waited while its function had others"/>
+    <field name="joined" id="47" type="BooleanType" sinceVersion="3" description="whether its sandbox was serving other calls"/>
+    <field name="sandboxByLoad" id="48" type="BooleanType" sinceVersion="3" description="whether the preferred sandbox was passed over because of its worker's load"/>
+    <field name="workerByLoad" id="49" type="BooleanType" sinceVersion="3" description="whether load overrode the policy when its sandbox was started"/>
+    <field name="avoidedSuspects" id="50" type="BooleanType" sinceVersion="3" description="whether suspect or faulty workers were avoided for that start"/>
     <data name="tenant" id="38" type="varString" description="empty: the function did not exist"/>
     <data name="functionName" id="39" type="varString" description="name of the function"/>
     <data name="workerName" id="40" type="varString" description="empty: not placed"/>

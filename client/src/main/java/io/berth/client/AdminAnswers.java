@@ -104,7 +104,13 @@ final class AdminAnswers {
                 final ExplainedCallDecoder call =
                         new ExplainedCallDecoder().wrapAndApplyHeader(buffer, offset, header);
                 if (call.correlationId() == correlationId) {
-                    explained.add(RecordFields.read(ExplainedCall.class, call));
+                    final Object[] missing =
+                            new Object
+                                    [call.actingVersion()
+                                                    < ExplainedCallDecoder.cpuWaitNsSinceVersion()
+                                            ? 1
+                                            : 0];
+                    explained.add(RecordFields.read(ExplainedCall.class, call, missing));
                 }
                 return null;
             }

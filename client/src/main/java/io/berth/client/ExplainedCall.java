@@ -16,6 +16,7 @@ import io.berth.schemas.protocol.StopCause;
  * @param lastRun under a booking the number of the last run that was told.
  * @param askedZone above 63: any.
  * @param zone of its worker.
+ * @param load null if the leader is of release 0.2.
  */
 public record ExplainedCall(
         CallId id,
@@ -35,12 +36,56 @@ public record ExplainedCall(
         Start start,
         String tenant,
         String functionName,
-        String workerName) {
+        String workerName,
+        Load load) {
+    /** A call of which the leader knows nothing about load. */
+    public ExplainedCall(
+            final CallId id,
+            final InvocationState state,
+            final PlacementKind kind,
+            final long arrivedAgoNs,
+            final long placedAgoNs,
+            final long endedAgoNs,
+            final int placements,
+            final long runNs,
+            final boolean booking,
+            final long lastRun,
+            final int askedZone,
+            final int zone,
+            final Obstacle obstacle,
+            final Arrival arrival,
+            final Start start,
+            final String tenant,
+            final String functionName,
+            final String workerName) {
+        this(
+                id,
+                state,
+                kind,
+                arrivedAgoNs,
+                placedAgoNs,
+                endedAgoNs,
+                placements,
+                runNs,
+                booking,
+                lastRun,
+                askedZone,
+                zone,
+                obstacle,
+                arrival,
+                start,
+                tenant,
+                functionName,
+                workerName,
+                null);
+    }
+
     /**
      * What was in its way.
      *
      * @param reason why it was refused.
-     * @param cause what it waits or waited for.
+     * @param cause what it waits for now, what it waited for when it was refused, or else what held
+     *     it longest.
      */
     public record Obstacle(
             RejectReason reason, RejectReason cause, long limitCurrent, long limitAllowed) {}
@@ -78,4 +123,31 @@ public record ExplainedCall(
             int onWorker,
             int inZone,
             boolean highLoad) {}
+
+    /**
+     * How the load of the workers affected the call. Amounts of CPU are in millicores.
+     *
+     * @param bookedCpuWaitNs of a booking: how long the function's queue waited for CPU while the
+     *     booking was held. Calls then waited in their clients.
+     * @param availableCpu on its worker when it was placed; 0 if that is not known.
+     * @param cpuDemand on its worker then, this call included.
+     * @param amongBookings whether the request asked for a booking, and waited while its function
+     *     had others. Its client may have run the call under one of those.
+     * @param joined whether its sandbox was serving other calls.
+     * @param sandboxByLoad whether the preferred sandbox was passed over because its worker had no
+     *     free core.
+     * @param workerByLoad whether load overrode the policy when its sandbox was started.
+     * @param avoidedSuspects whether suspect or faulty workers were avoided for that start.
+     */
+    public record Load(
+            long cpuWaitNs,
+            long startSlotWaitNs,
+            long bookedCpuWaitNs,
+            int availableCpu,
+            int cpuDemand,
+            boolean amongBookings,
+            boolean joined,
+            boolean sandboxByLoad,
+            boolean workerByLoad,
+            boolean avoidedSuspects) {}
 }

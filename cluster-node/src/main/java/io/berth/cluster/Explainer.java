@@ -98,7 +98,11 @@ final class Explainer {
         if (!publisher.reads(sessionId, 3)) {
             final ExplainedCallDecoder written =
                     new ExplainedCallDecoder().wrapAndApplyHeader(buffer, 0, header);
-            message.cause(OlderValues.cause(written.cause()))
+            // A rejection for lack of capacity never had a cause.
+            message.cause(
+                            written.reason() == RejectReason.NO_CAPACITY
+                                    ? RejectReason.NONE
+                                    : OlderValues.cause(written.cause()))
                     .startCause(OlderValues.cause(written.startCause()));
         }
         return message.limit();

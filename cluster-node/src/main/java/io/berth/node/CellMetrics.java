@@ -3,7 +3,10 @@ package io.berth.node;
 import io.berth.metrics.Samples;
 import io.berth.placement.CellOverview;
 import io.berth.placement.CellOverview.Latency;
+import io.berth.placement.CpuFigures;
+import io.berth.wire.CpuLoad;
 import java.util.Arrays;
+import java.util.Map;
 
 /** A {@link CellOverview} as metrics. The sum of each over all nodes is that of the cell. */
 final class CellMetrics {
@@ -110,6 +113,81 @@ final class CellMetrics {
                     "tenant",
                     one.name());
         }
+    }
+
+    /** The load of the workers; only the leader reports it. */
+    static void addLoad(final Samples samples, final CellOverview cell) {
+        final CellOverview.FleetLoad fleet = cell.load();
+        samples.addEach(
+                "berth_calls_waiting",
+                "Queued calls that wait for CPU or a start slot",
+                "cause",
+                Map.of(
+                        "no_cpu",
+                        (long) fleet.queuedForCpu(),
+                        "no_start_slot",
+                        (long) fleet.queuedForStartSlot()));
+        samples.add(
+                "berth_fleet_cpu_cores",
+                "Cores of the healthy active workers",
+                cores(fleet.cores()));
+        samples.add(
+                "berth_fleet_cpu_available_cores",
+                "Cores that other programs leave on the healthy active workers",
+                cores(fleet.available()));
+        samples.add(
+                "berth_fleet_cpu_demand_cores",
+                "Cores that calls and starts need on the healthy active workers",
+                cores(fleet.demand()));
+        samples.addEach(
+                "berth_fleet_workers",
+                "Active workers in a condition",
+                "condition",
+                Map.of(
+                        "saturated",
+                        (long) fleet.saturated(),
+                        "slow",
+                        (long) fleet.slow(),
+                        "faulty",
+                        (long) fleet.faulty()));
+        for (final CellOverview.WorkerUse worker : cell.workers()) {
+            if (worker.cpu().cores() > 0) {
+                addWorker(samples, worker.cpu(), "worker", worker.name());
+            }
+        }
+    }
+
+    private static void addWorker(
+            final Samples samples, final CpuFigures cpu, final String... labels) {
+        samples.add(
+                "berth_fleet_worker_cores",
+                "Cores that a worker may use",
+                cores(cpu.cores()),
+                labels);
+        samples.add(
+                "berth_fleet_worker_available_cores",
+                "Cores that other programs leave on a worker",
+                cores(cpu.available()),
+                labels);
+        samples.add(
+                "berth_fleet_worker_demand_cores",
+                "Cores that calls and starts need on a worker",
+                cores(cpu.demand()),
+                labels);
+        samples.add(
+                "berth_fleet_worker_slow",
+                "1 if a worker's cores are clearly slower than the mean",
+                cpu.slow() ? 1 : 0,
+                labels);
+        samples.add(
+                "berth_fleet_worker_faulty",
+                "1 if a worker reports a fault of its host",
+                cpu.faulty() ? 1 : 0,
+                labels);
+    }
+
+    private static double cores(final long millicores) {
+        return (double) millicores / CpuLoad.ONE;
     }
 
     private static String[] labels(final CellOverview.FunctionUse function) {

@@ -1,9 +1,12 @@
 package io.berth.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.control.Fields;
 import io.berth.placement.CellOverview;
+import io.berth.placement.CpuFigures;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,8 +41,20 @@ public final class ControlClient implements NodeControl {
     /** The cell as this node has it. */
     public CellOverview overview() throws IOException {
         try (InputStream in = channel.open("/overview", null, REPORT_MS)) {
-            return ControlJson.read(in.readNBytes(ControlJson.MOST_BYTES), CellOverview.class);
+            return readOverview(in.readNBytes(ControlJson.MOST_BYTES));
         }
+    }
+
+    /** A node of release 0.2 sends no load, which is then unknown. */
+    static CellOverview readOverview(final byte[] json) throws IOException {
+        final ObjectNode cell = ControlJson.read(json, ObjectNode.class);
+        cell.putIfAbsent("load", cell.pojoNode(CellOverview.FleetLoad.UNKNOWN));
+        for (final JsonNode worker : cell.path("workers")) {
+            if (worker instanceof ObjectNode fields) {
+                fields.putIfAbsent("cpu", cell.pojoNode(CpuFigures.UNKNOWN));
+            }
+        }
+        return ControlJson.read(ControlJson.write(cell), CellOverview.class);
     }
 
     /** Who the node is, and its counters. */

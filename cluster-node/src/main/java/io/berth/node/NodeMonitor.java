@@ -133,6 +133,7 @@ final class NodeMonitor implements Monitored {
             CellMetrics.addCounts(samples, cell);
             if (status.isLeader()) {
                 CellMetrics.addState(samples, cell);
+                CellMetrics.addLoad(samples, cell);
             }
         }
     }

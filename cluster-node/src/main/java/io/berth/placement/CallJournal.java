@@ -1,11 +1,12 @@
 package io.berth.placement;
 
 import static io.berth.placement.CallNote.NEVER;
+import static io.berth.wire.InvokeFlags.MAY_BOOK;
 
 import io.berth.placement.FunctionTallies.Tally;
+import io.berth.placement.WaitLedger.Reading;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.FunctionTable;
-import io.berth.placement.state.IndexList;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
@@ -35,9 +36,6 @@ public final class CallJournal {
     /** Calls of a function that are told, beside its refusals. */
     private static final int LAST_CALLS = 8;
 
-    /** Waiting calls whose cause is corrected when their function begins to wait for CPU. */
-    private static final int MAX_NOTED_AGAIN = 64;
-
     private final PlacementCore core;
     private final PlacementState state;
     private final InvocationTable table;
@@ -48,6 +46,13 @@ public final class CallJournal {
     private final CallNote[] open = new CallNote[NOTES];
 
     private final SandboxNote[] sandboxes = new SandboxNote[NOTES];
+    private final WaitLedger ledger;
+
+    /** Beside {@link #open}: taken when a call begins to wait, and when it becomes a booking. */
+    private final Reading[] callReadings = new Reading[NOTES];
+
+    /** Beside {@link #sandboxes}: taken when a start is commanded. */
+    private final Reading[] startReadings = new Reading[NOTES];
 
     /** Warm and completed: so many that they would push out the calls that people ask about. */
     private final NoteRing plain = new NoteRing(NOTES);
@@ -65,6 +70,9 @@ public final class CallJournal {
         tallies = new FunctionTallies(state);
         Arrays.setAll(open, i -> new CallNote());
         Arrays.setAll(sandboxes, i -> new SandboxNote());
+        ledger = new WaitLedger(core);
+        Arrays.setAll(callReadings, i -> new Reading());
+        Arrays.setAll(startReadings, i -> new Reading());
         core.observer = new Recorder();
     }
 
@@ -90,7 +98,7 @@ public final class CallJournal {
 
     /** A copy of the counts, which any thread may have. */
     public CellOverview overview() {
-        return new OverviewMaker(core).make(totals, tallies);
+        return new OverviewMaker(core).make(totals, tallies, ledger);
     }
 
     /** Workers and functions, by their names. */
@@ -100,7 +108,7 @@ public final class CallJournal {
 
     /** Also of one that the cell does not know. */
     public TenantView tenant(final String name) {
-        return new TenantView(core, tallies, name);
+        return new TenantView(core, tallies, ledger, name);
     }
 
     /**
@@ -174,6 +182,7 @@ public final class CallJournal {
             return false;
         }
         if (note.state == InvocationState.QUEUED) {
+            notePastWait(note, invocation, null);
             noteWait(note, invocation);
         }
         noteRuns(note, invocation);
@@ -194,6 +203,7 @@ public final class CallJournal {
             note.arrivedNs = table.get(invocation, InvocationTable.QUEUED_AT_NS);
             note.askedZone = table.get(invocation, InvocationTable.ZONE);
             note.state = InvocationState.QUEUED;
+            readingOf(invocation).clear();
             if (table.get(invocation, InvocationTable.STATE) == InvocationTable.PLACED) {
                 notePlace(note, invocation);
             }
@@ -234,9 +244,46 @@ public final class CallJournal {
 
     private void noteWait(final CallNote note, final int invocation) {
         note.state = InvocationState.QUEUED;
-        note.cause = core.waitReason.atAGlance(invocation);
+        note.cause = core.waitReason.atAGlance(functionOf(invocation));
         note.limitCurrent = core.waitReason.current(invocation, note.cause);
         note.limitAllowed = core.waitReason.allowed(invocation, note.cause);
+    }
+
+    private void notePastWait(final CallNote note, final int invocation, final Reading start) {
+        final int function = functionOf(invocation);
+        ledger.explain(function, readingOf(invocation), start, note);
+        final int otherBookings =
+                state.functions.get(function, FunctionTable.BOOKED) - (note.isBooking ? 1 : 0);
+        note.isAmongBookings |=
+                (table.get(invocation, InvocationTable.FLAGS) & MAY_BOOK) != 0
+                        && note.booked + otherBookings > 0;
+    }
+
+    private int functionOf(final int invocation) {
+        return table.get(invocation, InvocationTable.FUNCTION);
+    }
+
+    private Reading readingOf(final int invocation) {
+        return callReadings[invocation & NOTES - 1];
+    }
+
+    /** Notes what can only be known at the moment of the grant. */
+    private void noteGrant(final CallNote note, final int invocation) {
+        final int sandbox = table.get(invocation, InvocationTable.SANDBOX);
+        final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
+        note.hasJoined = state.slots.held(sandbox) > 1;
+        note.isByLoad = core.warm.wasByLoad();
+        note.availableCpu = state.workers.get(worker, WorkerTable.AVAILABLE_CPU);
+        note.cpuDemand = (int) Math.min(Integer.MAX_VALUE, core.loads.demand(worker));
+        if (note.kind != PlacementKind.WARM) {
+            final boolean isStartKnown =
+                    note.kind == PlacementKind.COLD && note.sandbox.cause != StartCause.NONE;
+            notePastWait(
+                    note, invocation, isStartKnown ? startReadings[sandbox & NOTES - 1] : null);
+        }
+        if (note.isBooking) {
+            ledger.read(functionOf(invocation), readingOf(invocation));
+        }
     }
 
     private void notePlace(final CallNote note, final int invocation) {
@@ -256,6 +303,7 @@ public final class CallJournal {
     private void noteRuns(final CallNote note, final int invocation) {
         if (note.isBooking) {
             note.lastRun = table.get(invocation, InvocationTable.LAST_RUN);
+            note.bookedCpuWaitNs = ledger.cpuWaitNs(functionOf(invocation), readingOf(invocation));
         }
     }
 
@@ -295,7 +343,10 @@ public final class CallJournal {
 
         @Override
         public void starts(final int sandbox, final StartCause cause) {
-            noteOfSandbox(sandbox).take(state, sandbox, cause);
+            noteOfSandbox(sandbox).take(core, sandbox, cause);
+            ledger.read(
+                    state.sandboxes.get(sandbox, SandboxTable.FUNCTION),
+                    startReadings[sandbox & NOTES - 1]);
         }
 
         @Override
@@ -342,17 +393,15 @@ public final class CallJournal {
             note.kind = PlacementKind.NONE;
             note.isBooking = false;
             note.worker = "";
+            ledger.observe(functionOf(invocation));
+            ledger.read(functionOf(invocation), readingOf(invocation));
             noteWait(note, invocation);
         }
 
         @Override
-        public void heldForCpu(final int function) {
-            for (final IndexList queue : state.queues) {
-                int waiting = queue.last(function);
-                for (int i = 0; i < MAX_NOTED_AGAIN && waiting != RecordTable.NONE; i++) {
-                    noteWait(noteOf(waiting), waiting);
-                    waiting = queue.previous(waiting);
-                }
+        public void queueChanged(final int function) {
+            if (state.functions.isLive(function)) {
+                ledger.observe(function);
             }
         }
 
@@ -360,6 +409,7 @@ public final class CallJournal {
         public void placed(final int invocation) {
             final CallNote note = noteOf(invocation);
             notePlace(note, invocation);
+            noteGrant(note, invocation);
             note.placements++;
             if (leads) {
                 totals.placements[note.kind.ordinal()]++;
@@ -390,12 +440,17 @@ public final class CallJournal {
                     invocation == RecordTable.NONE
                             ? noteAtTheDoor(client, slot)
                             : noteOf(invocation);
+            if (note.state == InvocationState.QUEUED) {
+                notePastWait(note, invocation, null);
+            }
             note.state = InvocationState.REJECTED;
             note.endedNs = state.nowNs();
             note.reason = reason;
-            note.cause = cause;
-            note.limitCurrent = inUse;
-            note.limitAllowed = allowed;
+            if (reason != RejectReason.DEADLINE || !outweighs(note.cause, cause)) {
+                note.cause = lackedOnlyStartSlot(note, cause) ? RejectReason.NO_START_SLOT : cause;
+                note.limitCurrent = inUse;
+                note.limitAllowed = allowed;
+            }
             final Tally tally = tallies.find(note.functionId);
             if (leads) {
                 totals.refusals[reason.ordinal()]++;
@@ -410,6 +465,22 @@ public final class CallJournal {
             } else {
                 replace(invocation, unused);
             }
+        }
+
+        /** A wait for CPU often ends in starts, which then seem to be the cause at the deadline. */
+        private static boolean outweighs(final RejectReason longest, final RejectReason last) {
+            return longest == RejectReason.NO_CPU
+                    && (last == RejectReason.SANDBOX_EXPECTED
+                            || last == RejectReason.NO_START_SLOT);
+        }
+
+        /** Below feature level 3, a rejection does not tell start slots from memory. */
+        private boolean lackedOnlyStartSlot(final CallNote note, final RejectReason cause) {
+            if (note.reason != RejectReason.NO_CAPACITY && cause != RejectReason.NO_CAPACITY) {
+                return false;
+            }
+            final int function = state.findFunction(note.functionId);
+            return function != RecordTable.NONE && core.waitReason.fitsBehindStarts(function);
         }
 
         /** Of a request that did not become an invocation. */
@@ -460,6 +531,9 @@ public final class CallJournal {
         public void ended(final int invocation, final InvocationState end) {
             final CallNote note = noteOf(invocation);
             noteRuns(note, invocation);
+            if (note.state == InvocationState.QUEUED) {
+                notePastWait(note, invocation, null);
+            }
             note.state = end;
             note.endedNs = state.nowNs();
             // The runs of a booking are counted as its worker tells them, which a lost one does

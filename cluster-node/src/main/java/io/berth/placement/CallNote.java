@@ -43,6 +43,14 @@ public final class CallNote {
     long limitAllowed;
     StopCause stopCause;
     long stoppedNs;
+    long cpuWaitNs;
+    long startSlotWaitNs;
+    long bookedCpuWaitNs;
+    int availableCpu;
+    int cpuDemand;
+    boolean isAmongBookings;
+    boolean hasJoined;
+    boolean isByLoad;
     final SandboxNote sandbox = new SandboxNote();
 
     CallNote() {
@@ -56,7 +64,9 @@ public final class CallNote {
         tenant = function = worker = "";
         state = InvocationState.NONE;
         kind = PlacementKind.NONE;
-        isBooking = false;
+        cpuWaitNs = startSlotWaitNs = bookedCpuWaitNs = 0;
+        availableCpu = cpuDemand = 0;
+        isBooking = isAmongBookings = hasJoined = isByLoad = false;
         reason = cause = RejectReason.NONE;
         stopCause = StopCause.NONE;
         sandbox.clear(0);
@@ -103,6 +113,16 @@ public final class CallNote {
                 .onWorker(sandbox.onWorker)
                 .inZone(sandbox.inZone)
                 .highLoad(EgressMessage.bool(sandbox.isHighLoad))
+                .cpuWaitNs(cpuWaitNs)
+                .startSlotWaitNs(startSlotWaitNs)
+                .bookedCpuWaitNs(bookedCpuWaitNs)
+                .availableCpu(availableCpu)
+                .cpuDemand(cpuDemand)
+                .amongBookings(EgressMessage.bool(isAmongBookings))
+                .joined(EgressMessage.bool(hasJoined))
+                .sandboxByLoad(EgressMessage.bool(isByLoad))
+                .workerByLoad(EgressMessage.bool(sandbox.isByLoad))
+                .avoidedSuspects(EgressMessage.bool(sandbox.avoidedSuspects))
                 .tenant(tenant)
                 .functionName(function)
                 .workerName(worker);

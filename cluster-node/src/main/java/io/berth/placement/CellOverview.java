@@ -17,6 +17,7 @@ import java.util.Map;
  * @param functions those in use, at most 256.
  * @param tenants those of these functions.
  * @param workers at most 256; those with a fault come first.
+ * @param load of all active workers.
  */
 public record CellOverview(
         long clusterTimeNs,
@@ -36,7 +37,8 @@ public record CellOverview(
         Latency starts,
         List<FunctionUse> functions,
         List<TenantUse> tenants,
-        List<WorkerUse> workers) {
+        List<WorkerUse> workers,
+        FleetLoad load) {
 
     /** A histogram: each duration is in the first bucket whose bound it does not exceed. */
     public record Latency(long[] counts, long sumUs) {
@@ -90,7 +92,9 @@ public record CellOverview(
             long runs,
             long runNs,
             long cold,
-            long refused) {}
+            long refused,
+            int queuedForCpu,
+            int queuedForStartSlot) {}
 
     /** A tenant and its concurrency limit. */
     public record TenantUse(String name, int inFlight, int limit, int queued) {}
@@ -109,5 +113,25 @@ public record CellOverview(
             int busy,
             int starting,
             int usedMb,
-            int memoryMb) {}
+            int memoryMb,
+            CpuFigures cpu) {}
+
+    /**
+     * The CPUs of the active workers that report their load, in millicores, and the calls that wait
+     * for them. Faulty workers count only in {@code faulty}.
+     *
+     * @param saturated workers whose demand exceeds their available CPU.
+     */
+    public record FleetLoad(
+            long cores,
+            long available,
+            long demand,
+            int saturated,
+            int slow,
+            int faulty,
+            int queuedForCpu,
+            int queuedForStartSlot) {
+        /** Nothing is known. */
+        public static final FleetLoad UNKNOWN = new FleetLoad(0, 0, 0, 0, 0, 0, 0, 0);
+    }
 }

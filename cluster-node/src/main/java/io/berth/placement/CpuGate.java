@@ -229,7 +229,6 @@ final class CpuGate {
         if (functions.get(function, FunctionTable.CPU_WAIT_SINCE_NS) == 0) {
             functions.set(function, FunctionTable.CPU_WAIT_SINCE_NS, state.nowNs());
             functions.set(function, FunctionTable.PROGRESS_NS, state.nowNs());
-            core.observer.heldForCpu(function);
         }
         core.scheduler.wakeAt(function, state.nowNs() + RETRY_NS);
     }

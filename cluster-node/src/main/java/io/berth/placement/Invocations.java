@@ -111,6 +111,7 @@ final class Invocations {
                 isStanding && functions.get(function, FunctionTable.QUEUED) > 0 ? 1 : 0);
         if (functions.get(function, FunctionTable.QUEUED) == 0) {
             core.cpuGate.waitEnded(function);
+            core.observer.queueChanged(function);
         }
         if (isOldest) {
             core.scheduler.queueChanged(function);

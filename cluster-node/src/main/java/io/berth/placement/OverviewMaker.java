@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import io.berth.placement.CellOverview.FleetLoad;
 import io.berth.placement.CellOverview.FunctionUse;
 import io.berth.placement.CellOverview.TenantUse;
 import io.berth.placement.CellOverview.WorkerUse;
@@ -58,7 +59,8 @@ final class OverviewMaker {
         state = core.state;
     }
 
-    CellOverview make(final CallTotals totals, final FunctionTallies tallies) {
+    CellOverview make(
+            final CallTotals totals, final FunctionTallies tallies, final WaitLedger waits) {
         final List<FunctionUse> functions = new ArrayList<>();
         final Map<String, TenantUse> tenants = new TreeMap<>();
         for (final FunctionTallies.Tally tally : tallies.all) {
@@ -67,7 +69,7 @@ final class OverviewMaker {
                 final TenantUse tenant =
                         tenant(state.functions.get(function, FunctionTable.TENANT));
                 tenants.put(tenant.name(), tenant);
-                functions.add(function(tenant.name(), function, tally));
+                functions.add(function(tenant.name(), function, tally, waits));
             }
         }
         final Map<String, Long> workerStates = new TreeMap<>();
@@ -103,7 +105,8 @@ final class OverviewMaker {
                 totals.starts.copy(),
                 functions,
                 new ArrayList<>(tenants.values()),
-                workers());
+                workers(),
+                load(waits));
     }
 
     private static <E extends Enum<E>> Map<String, Long> counts(
@@ -122,7 +125,10 @@ final class OverviewMaker {
     }
 
     private FunctionUse function(
-            final String tenant, final int function, final FunctionTallies.Tally tally) {
+            final String tenant,
+            final int function,
+            final FunctionTallies.Tally tally,
+            final WaitLedger waits) {
         final FunctionTable table = state.functions;
         return new FunctionUse(
                 tenant,
@@ -138,7 +144,9 @@ final class OverviewMaker {
                 tally.runs,
                 tally.runNs,
                 tally.cold,
-                tally.refused);
+                tally.refused,
+                waits.queuedFor(function, RejectReason.NO_CPU),
+                waits.queuedFor(function, RejectReason.NO_START_SLOT));
     }
 
     private TenantUse tenant(final int tenant) {
@@ -150,13 +158,43 @@ final class OverviewMaker {
                 table.get(tenant, TenantTable.QUEUED));
     }
 
+    private FleetLoad load(final WaitLedger waits) {
+        long cores = 0;
+        long available = 0;
+        long demand = 0;
+        int saturated = 0;
+        int slow = 0;
+        for (int i = 0; i < state.candidates.size(); i++) {
+            final CpuFigures cpu = CpuFigures.of(core, state.candidates.get(i));
+            // A faulty worker starts no processes, so its idle CPUs would hide a saturation.
+            if (!cpu.faulty()) {
+                cores += cpu.cores();
+                available += cpu.available();
+                demand += cpu.demand();
+                saturated += cpu.demand() > cpu.available() ? 1 : 0;
+                slow += cpu.slow() ? 1 : 0;
+            }
+        }
+        return new FleetLoad(
+                cores,
+                available,
+                demand,
+                saturated,
+                slow,
+                state.cpu.faulty(),
+                waits.queuedFor(RejectReason.NO_CPU),
+                waits.queuedFor(RejectReason.NO_START_SLOT));
+    }
+
     private List<WorkerUse> workers() {
         final List<WorkerUse> faulty = new ArrayList<>();
         final List<WorkerUse> sound = new ArrayList<>();
         for (int worker = 0; worker < state.workers.highWater(); worker++) {
             if (state.workers.isLive(worker)) {
                 final List<WorkerUse> list =
-                        state.isActive(worker) && !core.startFailures.isSuspect(worker)
+                        state.isActive(worker)
+                                        && !core.startFailures.isSuspect(worker)
+                                        && state.workers.get(worker, WorkerTable.FAULTY) == 0
                                 ? sound
                                 : faulty;
                 if (list.size() < MOST_WORKERS) {
@@ -179,6 +217,7 @@ final class OverviewMaker {
                 table.get(worker, WorkerTable.BUSY),
                 table.get(worker, WorkerTable.STARTING),
                 table.get(worker, WorkerTable.USED_MB),
-                table.get(worker, WorkerTable.MEMORY_MB));
+                table.get(worker, WorkerTable.MEMORY_MB),
+                CpuFigures.of(core, worker));
     }
 }

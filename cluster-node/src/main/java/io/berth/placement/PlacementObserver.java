@@ -29,8 +29,8 @@ interface PlacementObserver {
 
     default void waits(final int invocation) {}
 
-    /** The queue of the function has begun to wait for CPU. */
-    default void heldForCpu(final int function) {}
+    /** The queue of the function may wait for something else now, or be empty. */
+    default void queueChanged(final int function) {}
 
     default void placed(final int invocation) {}
 

@@ -63,6 +63,7 @@ final class QueueScheduler {
             takeOut(function);
             functions.set(function, FunctionTable.WAITS, RUNNABLE);
             state.runnable.add(function);
+            core.observer.queueChanged(function);
         }
         addToWork(functions.get(function, FunctionTable.TENANT));
     }
@@ -321,6 +322,7 @@ final class QueueScheduler {
         } else {
             mark(function);
         }
+        core.observer.queueChanged(function);
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.berth.placement;
 
 import io.berth.placement.state.CellTable;
+import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.PlacementPolicy;
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartCause;
 
 /** Why a sandbox was started, and what spoke for its worker then. Reused. */
@@ -18,6 +20,8 @@ final class SandboxNote {
     int onWorker;
     int inZone;
     boolean isHighLoad;
+    boolean isByLoad;
+    boolean avoidedSuspects;
 
     /** Nothing is known of this sandbox. */
     void clear(final long id) {
@@ -26,11 +30,12 @@ final class SandboxNote {
         policy = PlacementPolicy.HYBRID;
         startNs = CallNote.NEVER;
         workers = freeMb = onWorker = inZone = 0;
-        isHighLoad = false;
+        isHighLoad = isByLoad = avoidedSuspects = false;
     }
 
     /** The start of the sandbox has just been commanded: its worker as it was before. */
-    void take(final PlacementState state, final int sandbox, final StartCause newCause) {
+    void take(final PlacementCore core, final int sandbox, final StartCause newCause) {
+        final PlacementState state = core.state;
         final int function = state.sandboxes.get(sandbox, SandboxTable.FUNCTION);
         final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
         final int memoryMb = state.sandboxes.get(sandbox, SandboxTable.MEMORY_MB);
@@ -46,6 +51,12 @@ final class SandboxNote {
         isHighLoad =
                 (state.cell.get(CellTable.USED_MB) - memoryMb) * 1000
                         >= state.cell.get(CellTable.TOTAL_MB) * state.policy.highLoadPermille();
+        final boolean isProcess =
+                state.functions.get(function, FunctionTable.KIND) == SandboxKind.PROCESS.value();
+        isByLoad = core.starts.choice.wasByLoad();
+        avoidedSuspects =
+                (state.fleet.hasSuspects() || isProcess && state.cpu.faulty() > 0)
+                        && !core.startFailures.isSuspectFor(function, worker);
     }
 
     void copyFrom(final SandboxNote other) {
@@ -58,5 +69,7 @@ final class SandboxNote {
         onWorker = other.onWorker;
         inZone = other.inZone;
         isHighLoad = other.isHighLoad;
+        isByLoad = other.isByLoad;
+        avoidedSuspects = other.avoidedSuspects;
     }
 }

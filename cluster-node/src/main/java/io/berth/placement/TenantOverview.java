@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One tenant at one moment, for the page of a front end. It has nothing of other tenants.
+ * One tenant at one moment, for the page of a front end. Of other tenants it has only their part in
+ * the total load of each worker.
  *
  * @param limit of its concurrency; -1: the cell does not know the tenant yet.
  * @param boundsNs of all buckets of {@link Counts#runBuckets} but the last.
@@ -44,6 +45,8 @@ public record TenantOverview(
             int maxQueued,
             int inFlight,
             int queued,
+            int queuedForCpu,
+            int queuedForStartSlot,
             int sandboxes,
             int failedStarts,
             List<Integer> versions,
@@ -64,6 +67,7 @@ public record TenantOverview(
      * @param usedMb by the tenant.
      * @param sandboxes how many there are, by state.
      * @param functions sandboxes by name, of at most 16 functions and versions.
+     * @param cpu the load of all tenants together.
      */
     public record Worker(
             String name,
@@ -72,5 +76,6 @@ public record TenantOverview(
             int memoryMb,
             int usedMb,
             Map<SandboxState, Integer> sandboxes,
-            Map<String, Integer> functions) {}
+            Map<String, Integer> functions,
+            CpuFigures cpu) {}
 }

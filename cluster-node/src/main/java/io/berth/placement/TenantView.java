@@ -13,6 +13,7 @@ import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.VersionIndex;
 import io.berth.placement.state.WorkerTable;
+import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
@@ -37,12 +38,18 @@ public final class TenantView {
     private final PlacementState state;
     private final FunctionTable functions;
     private final FunctionTallies tallies;
+    private final WaitLedger waits;
     private final String name;
     private final int tenant;
 
-    TenantView(final PlacementCore core, final FunctionTallies tallies, final String name) {
+    TenantView(
+            final PlacementCore core,
+            final FunctionTallies tallies,
+            final WaitLedger waits,
+            final String name) {
         this.core = core;
         this.tallies = tallies;
+        this.waits = waits;
         this.name = name;
         state = core.state;
         functions = state.functions;
@@ -148,6 +155,8 @@ public final class TenantView {
                 functions.get(base, FunctionTable.MAX_QUEUED),
                 sum(base, FunctionTable.IN_FLIGHT),
                 sum(base, FunctionTable.QUEUED),
+                queuedFor(base, RejectReason.NO_CPU),
+                queuedFor(base, RejectReason.NO_START_SLOT),
                 sum(base, FunctionTable.SANDBOXES),
                 sum(base, FunctionTable.FAILED_STARTS),
                 versions,
@@ -199,7 +208,8 @@ public final class TenantView {
                 table.get(worker, WorkerTable.MEMORY_MB),
                 usedMb,
                 byState,
-                byName);
+                byName,
+                CpuFigures.of(core, worker));
     }
 
     private IntArrayList sandboxesOn(final int worker) {
@@ -227,6 +237,14 @@ public final class TenantView {
             }
         }
         return found;
+    }
+
+    private int queuedFor(final int base, final RejectReason cause) {
+        int calls = 0;
+        for (int one = base; one != NONE; one = state.versions.nextLive(one)) {
+            calls += waits.queuedFor(one, cause);
+        }
+        return calls;
     }
 
     private int sum(final int base, final IntColumn column) {

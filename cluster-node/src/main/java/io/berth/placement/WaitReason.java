@@ -1,5 +1,7 @@
 package io.berth.placement;
 
+import io.berth.placement.state.CapacityIndex;
+import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
@@ -10,6 +12,8 @@ final class WaitReason {
     private final PlacementCore core;
     private final PlacementState state;
     private final FunctionTable functions;
+    private final CapacityIndex.Filter takesSought = this::takesSought;
+    private int sought;
 
     WaitReason(final PlacementCore core) {
         this.core = core;
@@ -34,11 +38,10 @@ final class WaitReason {
     }
 
     /**
-     * As {@link #cause} without its searches: they take steps, which an observer must leave to the
-     * entry.
+     * What the queue of a function waits for, for observers. Unlike {@link #cause} it takes no
+     * steps: it reads where the scheduler has left the function.
      */
-    RejectReason atAGlance(final int invocation) {
-        final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
+    RejectReason atAGlance(final int function) {
         final RejectReason limit = core.limits.blocking(function);
         if (limit != RejectReason.NONE) {
             return limit;
@@ -58,16 +61,43 @@ final class WaitReason {
         if (!state.isLabelCarried(function)) {
             return RejectReason.NO_LABELLED_WORKER;
         }
-        if (state.candidates.mostFreeMb() < functions.get(function, FunctionTable.MEMORY_MB)) {
-            final boolean fitsBehindStarts =
-                    state.level.isAtLeast(3)
-                            && state.candidates.behindStarts().mostFreeMb()
-                                    >= functions.get(function, FunctionTable.MEMORY_MB);
-            return fitsBehindStarts ? RejectReason.NO_START_SLOT : RejectReason.NO_CAPACITY;
+        if (!core.capacity.isWaiting(function)) {
+            return RejectReason.SANDBOX_EXPECTED;
         }
-        return core.capacity.mayTake(functions.get(function, FunctionTable.TENANT))
-                ? RejectReason.SANDBOX_EXPECTED
-                : RejectReason.FAIR_SHARE;
+        final boolean mayFit =
+                !state.pool.isEmpty(function)
+                        || state.candidates.mostFreeMb()
+                                >= functions.get(function, FunctionTable.MEMORY_MB);
+        if (mayFit && !core.capacity.isTried(function)) {
+            return core.capacity.mayTake(functions.get(function, FunctionTable.TENANT))
+                    ? RejectReason.SANDBOX_EXPECTED
+                    : RejectReason.FAIR_SHARE;
+        }
+        return fitsBehindStarts(function) ? RejectReason.NO_START_SLOT : RejectReason.NO_CAPACITY;
+    }
+
+    /**
+     * Whether a healthy worker has room for the function but no start slot. It takes no steps, and
+     * also holds below feature level 3, where decisions call that a lack of capacity.
+     */
+    boolean fitsBehindStarts(final int function) {
+        final CapacityIndex index = state.candidates.behindStarts();
+        sought = function;
+        final int found =
+                index.next(
+                        0,
+                        functions.get(function, FunctionTable.MEMORY_MB),
+                        functions.get(function, FunctionTable.LABELS),
+                        ~state.cell.get(CellTable.EVACUATED_ZONES),
+                        takesSought);
+        index.takeVisited(); // The next decision would otherwise pay for this search.
+        return found >= 0 && !state.sandboxes.isFull();
+    }
+
+    private boolean takesSought(final int candidate) {
+        final int worker = state.candidates.get(candidate);
+        return !core.startFailures.isSuspectFor(sought, worker)
+                && core.shared.mayStartOn(worker, sought);
     }
 
     private RejectReason causeOf(final int function) {
@@ -131,7 +161,10 @@ final class WaitReason {
      * @return what counts against that limit.
      */
     long current(final int invocation, final RejectReason cause) {
-        final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
+        return currentOf(state.invocations.get(invocation, InvocationTable.FUNCTION), cause);
+    }
+
+    long currentOf(final int function, final RejectReason cause) {
         switch (cause) {
             case START_FAILED:
                 return functions.get(function, FunctionTable.FAILED_STARTS);
@@ -148,7 +181,10 @@ final class WaitReason {
      * @return what the limit allows.
      */
     long allowed(final int invocation, final RejectReason cause) {
-        final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
+        return allowedOf(state.invocations.get(invocation, InvocationTable.FUNCTION), cause);
+    }
+
+    long allowedOf(final int function, final RejectReason cause) {
         switch (cause) {
             case SCALE_UP_RATE:
                 return core.scaleUp.size(function);

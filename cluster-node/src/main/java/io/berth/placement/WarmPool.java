@@ -17,6 +17,7 @@ final class WarmPool {
     private final PlacementCore core;
     private final PlacementState state;
     private final SandboxTable sandboxes;
+    private boolean wasByLoad;
 
     WarmPool(final PlacementCore core) {
         this.core = core;
@@ -43,14 +44,23 @@ final class WarmPool {
         final IndexList list = fullest == NONE ? state.pool : state.busy;
         final int inZone = zone > Limits.MAX_ZONE ? NONE : firstInZone(list, best, zone);
         final int preferred = inZone == NONE ? best : inZone;
+        wasByLoad = false;
         if (CpuLoad.isFree(slowdownOf(preferred))) {
             return preferred;
         }
         final int keptZone = inZone == NONE ? Limits.ANY_ZONE : zone;
         final int lighter = leastLoaded(list, preferred, preferred, keptZone);
-        return fullest == NONE
-                ? lighter
-                : leastLoaded(state.pool, state.pool.first(function), lighter, keptZone);
+        final int taken =
+                fullest == NONE
+                        ? lighter
+                        : leastLoaded(state.pool, state.pool.first(function), lighter, keptZone);
+        wasByLoad = taken != preferred;
+        return taken;
+    }
+
+    /** For observers: whether load made the last {@link #take} pass over the preferred sandbox. */
+    boolean wasByLoad() {
+        return wasByLoad;
     }
 
     private int firstInZone(final IndexList list, final int from, final int zone) {

@@ -32,6 +32,7 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
     private long labels;
     private int zone;
     private int pass;
+    private boolean wasByLoad;
 
     WorkerChoice(final PlacementCore core) {
         this.core = core;
@@ -76,6 +77,7 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
             final int worker = candidate >= 0 ? byLoad(state.candidates.get(candidate)) : NONE;
             core.steps.takeNodes(capacity.takeVisited());
             if (worker != NONE) {
+                wasByLoad = worker != state.candidates.get(candidate);
                 return worker;
             }
         }
@@ -85,6 +87,11 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
             misses.add(labels, memoryMb, state.cell.get(CellTable.EVACUATED_ZONES), capacity);
         }
         return NONE;
+    }
+
+    /** For observers: whether load made the last {@link #choose} override the policy. */
+    boolean wasByLoad() {
+        return wasByLoad;
     }
 
     /**

@@ -25,9 +25,6 @@ final class WorkerLoads {
      */
     private static final int MAX_RECHARGED = 64;
 
-    /** Speeds are measured roughly, so a worker is slow only below four fifths of the mean. */
-    private static final int SLOW_FROM = 1_250;
-
     private static final int MAX_SPEED = 0xFFFF;
     private static final int MAX_SPEED_RATIO = 16 * ONE;
 
@@ -79,7 +76,7 @@ final class WorkerLoads {
                         Math.max(0, demand(worker) - own),
                         available > 0 ? available : state.cpu.meanAvailable());
         final int speed = workers.get(worker, WorkerTable.SPEED);
-        if (speed == 0 || state.cpu.meanSpeed() * ONE < speed * SLOW_FROM) {
+        if (!CpuLoad.isSlow(speed, state.cpu.meanSpeed())) {
             return shared;
         }
         return (int)

@@ -26,6 +26,9 @@ public final class CpuLoad {
     /** A slowdown up to this still counts as a free core, since measurements are noisy. */
     private static final int FREE_SLOWDOWN = 1_100;
 
+    /** Speeds are measured roughly, so a worker is slow only below four fifths of the mean. */
+    private static final int SLOW_FROM = 1_250;
+
     private static final int MAX_SLOWDOWN = 1_000 * ONE;
 
     /** In a shorter call, CPU time beyond the call's duration is the runtime's background work. */
@@ -68,5 +71,10 @@ public final class CpuLoad {
     /** Whether a worker leaves a notable part of its CPUs unused, whatever its demand suggests. */
     public static boolean hasIdleCpu(final long idle, final long available) {
         return idle >= Math.max(ONE / 8, available / 8);
+    }
+
+    /** Whether a worker's cores are clearly slower than the mean. A speed of 0 is not known. */
+    public static boolean isSlow(final int speed, final int meanSpeed) {
+        return speed > 0 && meanSpeed * ONE >= speed * SLOW_FROM;
     }
 }

@@ -44,7 +44,7 @@ public final class EndText {
         if (cause == EndReason.NONE || rejection.reason() == cause) {
             addLimit(line, ": ", rejection.reason(), function, rejection);
         } else {
-            add(line, "waited for " + cause);
+            add(line, "waited for " + awaited(cause));
             addLimit(line, ", ", cause, function, rejection);
         }
         if (rejection.retryAfterNs() > 0) {
@@ -52,6 +52,14 @@ public final class EndText {
             line.append(line.indexOf(": ") < 0 ? ": " : ", ");
             line.append("retry after ").append(ms).append(" ms");
         }
+    }
+
+    private static String awaited(final EndReason cause) {
+        return switch (cause) {
+            case NO_CPU -> "CPU";
+            case NO_START_SLOT -> "a start slot";
+            default -> cause.name();
+        };
     }
 
     private static void add(final StringBuilder line, final String text) {
@@ -113,9 +121,8 @@ public final class EndText {
             case FAIR_SHARE -> "it was the turn of other tenants";
             case DISK_LOW -> "the leader has " + rejection.limitCurrent() + " MiB free on its disk";
             case SANDBOX_EXPECTED -> "a sandbox was expected to serve it in time";
-            case NO_CPU -> "it waited for CPU, as all eligible workers were saturated";
-            case NO_START_SLOT ->
-                    "it waited for a start slot, as the workers were starting other sandboxes";
+            case NO_CPU -> "all eligible workers were saturated";
+            case NO_START_SLOT -> "the workers with room for it were busy starting other sandboxes";
             default -> "";
         };
     }
@@ -126,8 +133,11 @@ public final class EndText {
         if (wanted <= 0) {
             return "no worker has room";
         }
+        if (free >= wanted) {
+            return "asks for " + wanted + " MB, and no worker with that much free could take it";
+        }
         return free > 0
                 ? "asks for " + wanted + " MB, " + free + " MB are free on a worker"
-                : "asks for " + wanted + " MB, no worker that takes calls has memory free";
+                : "asks for " + wanted + " MB, no worker has both the memory and a start slot free";
     }
 }

@@ -48,11 +48,16 @@ class RejectionTest {
     void shouldTellWhetherAnyWorkerHasMemoryFree() {
         listen();
         assertTold(
-                "NOT_RUN(NO_CAPACITY): asks for 3 MB, 5 MB are free on a worker",
+                "NOT_RUN(NO_CAPACITY): asks for 3 MB, 2 MB are free on a worker",
+                RejectReason.NO_CAPACITY,
+                RejectReason.NONE,
+                2);
+        assertTold(
+                "NOT_RUN(NO_CAPACITY): asks for 3 MB, and no worker with that much free could take it",
                 RejectReason.NO_CAPACITY,
                 RejectReason.NONE);
         assertTold(
-                "NOT_RUN(NO_CAPACITY): asks for 3 MB, no worker that takes calls has memory free",
+                "NOT_RUN(NO_CAPACITY): asks for 3 MB, no worker has both the memory and a start slot free",
                 RejectReason.NO_CAPACITY,
                 RejectReason.NONE,
                 0);
@@ -122,6 +127,14 @@ class RejectionTest {
                 "NOT_RUN(DEADLINE): waited for FAIR_SHARE, it was the turn of other tenants",
                 RejectReason.DEADLINE,
                 RejectReason.FAIR_SHARE);
+        assertTold(
+                "NOT_RUN(DEADLINE): waited for CPU, all eligible workers were saturated",
+                RejectReason.DEADLINE,
+                RejectReason.NO_CPU);
+        assertTold(
+                "NOT_RUN(DEADLINE): waited for a start slot, the workers with room for it were busy starting other sandboxes",
+                RejectReason.DEADLINE,
+                RejectReason.NO_START_SLOT);
     }
 
     @Test

@@ -72,6 +72,11 @@ public final class Outcomes {
     }
 
     private static LambdaError throttled(final String reason, final InvocationResult result) {
-        return LambdaError.throttled(reason, result.retryAfterNs(), result.message());
+        // A call that waited in the client for a booking had no request that could learn a cause.
+        final String hint =
+                why(result) == EndReason.DEADLINE
+                        ? ": no sandbox came free in time; 'berth explain FUNCTION' says what the function's calls wait for"
+                        : "";
+        return LambdaError.throttled(reason, result.retryAfterNs(), result.message() + hint);
     }
 }

@@ -203,6 +203,8 @@ class InvokeRoutesTest {
     @CsvSource({
         "FUNCTION_CONCURRENCY, NONE, 429, ReservedFunctionConcurrentInvocationLimitExceeded",
         "DEADLINE, FUNCTION_CONCURRENCY, 429, ReservedFunctionConcurrentInvocationLimitExceeded",
+        "DEADLINE, NO_CPU, 429, ConcurrentInvocationLimitExceeded",
+        "DEADLINE, NO_START_SLOT, 429, ConcurrentInvocationLimitExceeded",
         "TENANT_CONCURRENCY, NONE, 429, ConcurrentInvocationLimitExceeded",
         "SCALE_UP_RATE, NONE, 429, FunctionInvocationRateLimitExceeded",
         "UNKNOWN_TENANT, NONE, 404,",
@@ -220,6 +222,18 @@ class InvokeRoutesTest {
         assertEquals(status, answer.status());
         assertEquals(reason, Json.MAPPER.readTree(answer.body()).path("Reason").textValue());
         assertEquals(reason == null ? null : "2", answer.headers().get("Retry-After"));
+    }
+
+    @Test
+    void shouldPointToExplainIfACallTimedOutWithoutAKnownCause() throws IOException {
+        result = result(ClientEnd.NOT_RUN, EndReason.DEADLINE, EndReason.NONE, "");
+        final Peer.Answer answer = invoke("f", "");
+
+        assertEquals(429, answer.status());
+        assertTrue(
+                answer.headers()
+                        .get("X-Berth-Detail")
+                        .contains("no sandbox came free in time; 'berth explain"));
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import io.berth.client.ExplainedCall;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.EndText;
 import io.berth.client.protocol.Rejection;
+import io.berth.ops.output.LoadText;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.PlacementPolicy;
@@ -13,16 +14,24 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.StartCause;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Puts what is remembered of a call into words. */
 public final class CallStory {
     private static final int LAST_ZONE = 63;
 
+    /** A leader of release 0.2 reports nothing about load. */
+    private static final ExplainedCall.Load NO_LOAD =
+            new ExplainedCall.Load(0, 0, 0, 0, 0, false, false, false, false, false);
+
     private final ExplainedCall call;
+    private final ExplainedCall.Load load;
     private final String function;
 
     public CallStory(final ExplainedCall call) {
         this.call = call;
+        load = call.load() == null ? NO_LOAD : call.load();
         function =
                 call.tenant().isEmpty()
                         ? "a function that did not exist"
@@ -44,6 +53,15 @@ public final class CallStory {
         } else if (call.obstacle().cause() != RejectReason.NONE) {
             lines.put("why queued", obstacle());
         }
+        if (!otherWaits().isEmpty()) {
+            lines.put("also", otherWaits());
+        }
+        if (load.amongBookings()) {
+            lines.put(
+                    "request",
+                    "this request asked for a booking while the function had others"
+                            + "; its client may have run the call under one of those, without waiting this long");
+        }
         if (call.kind() == PlacementKind.COLD) {
             lines.put("why cold", whyCold());
         }
@@ -59,6 +77,14 @@ public final class CallStory {
         }
         if (call.booking()) {
             lines.put("booking", booking());
+        }
+        if (load.bookedCpuWaitNs() > 0) {
+            lines.put(
+                    "later calls",
+                    "may have waited for CPU in their client, until a booking was free"
+                            + "; requests for more bookings waited for CPU during "
+                            + duration(load.bookedCpuWaitNs())
+                            + " of this one");
         }
         if (!remedy().isEmpty()) {
             lines.put("what helps", remedy());
@@ -81,6 +107,10 @@ public final class CallStory {
         map.put("limitAllowed", call.obstacle().limitAllowed());
         map.put("ageMs", call.arrivedAgoNs() / 1_000_000);
         map.put("waitedUs", waitedNs() / 1_000);
+        map.put("waitedForCpuUs", call.load() == null ? null : load.cpuWaitNs() / 1_000);
+        map.put(
+                "waitedForStartSlotUs",
+                call.load() == null ? null : load.startSlotWaitNs() / 1_000);
         map.put("runUs", call.runNs() < 0 ? null : call.runNs() / 1_000);
         map.put("bookedRuns", call.booking() ? call.lastRun() : null);
         map.put("answers", answers());
@@ -98,7 +128,15 @@ public final class CallStory {
             return "has waited for " + duration(waitedNs());
         }
         if (call.state() == InvocationState.REJECTED) {
-            return "refused " + when + ", it did not run";
+            return "refused "
+                    + when
+                    + (load.amongBookings() ? ", it got no booking" : ", it did not run");
+        }
+        if (call.kind() == PlacementKind.NONE && load.amongBookings()) {
+            return call.state()
+                    + " "
+                    + when
+                    + " in the queue: its client needed no further booking, left, or cancelled it";
         }
         if (call.kind() == PlacementKind.NONE) {
             return call.state()
@@ -136,6 +174,24 @@ public final class CallStory {
                 + (call.runNs() < 0 ? "" : " in " + duration(call.runNs()));
     }
 
+    /** Waits for CPU and for a start slot, unless {@link #obstacle} names them. */
+    private String otherWaits() {
+        return Stream.of(RejectReason.NO_CPU, RejectReason.NO_START_SLOT)
+                .filter(cause -> cause != limit() && waitedNs(cause) > 0)
+                .map(this::waitedFor)
+                .collect(Collectors.joining("; "));
+    }
+
+    private long waitedNs(final RejectReason cause) {
+        return cause == RejectReason.NO_CPU ? load.cpuWaitNs() : load.startSlotWaitNs();
+    }
+
+    private String waitedFor(final RejectReason cause) {
+        return "waited for "
+                + (cause == RejectReason.NO_CPU ? "CPU" : "a start slot")
+                + (waitedNs(cause) > 0 ? " (" + duration(waitedNs(cause)) + ")" : "");
+    }
+
     private String found() {
         final ExplainedCall.Arrival then = call.arrival();
         return "sandboxes: %s idle, %s busy (%s booked), %s starting, and calls waiting: %s"
@@ -170,6 +226,15 @@ public final class CallStory {
                                         0,
                                         met.limitCurrent(),
                                         met.limitAllowed()));
+        if (limit() == RejectReason.NO_START_SLOT && met.reason() == RejectReason.NO_CAPACITY) {
+            return "NO_CAPACITY, no start slot was free: " + text;
+        }
+        if (limit() == RejectReason.NO_CPU || limit() == RejectReason.NO_START_SLOT) {
+            return (met.reason() == RejectReason.NONE ? "" : met.reason() + ", ")
+                    + waitedFor(limit())
+                    + ": "
+                    + text;
+        }
         return prefix + limit() + (text.isEmpty() ? "" : ", " + text);
     }
 
@@ -179,7 +244,7 @@ public final class CallStory {
             return "no sandbox was free; the leader does not remember more";
         }
         if (then.idle() > 0) {
-            return "the idle sandboxes went to calls before it, or could not serve any more";
+            return "the idle sandboxes went to calls before it, were on saturated workers, or could not serve any more";
         }
         if (then.busy() + then.starting() > 0) {
             return "every sandbox of the function was busy or still starting";
@@ -202,19 +267,38 @@ public final class CallStory {
     }
 
     private String whyThisSandbox() {
-        final String why =
-                switch (call.kind()) {
-                    case WARM -> " had the idle sandbox that was used last";
-                    case COLD -> " had the new sandbox that was ready at its turn";
-                    default -> " had the sandbox that was free at its turn";
-                };
+        final String why = ruleOfSandbox();
         final String asked =
                 call.askedZone() > LAST_ZONE
                         ? ""
                         : call.askedZone() == call.zone()
                                 ? ", as asked"
                                 : ", none was at hand in zone " + call.askedZone();
-        return call.workerName() + " (zone " + call.zone() + asked + ")" + why;
+        return call.workerName() + " (zone " + call.zone() + asked + ")" + why + workerLoad();
+    }
+
+    private String ruleOfSandbox() {
+        if (load.sandboxByLoad()) {
+            return " was less loaded than the worker of the preferred sandbox, which had no free core";
+        }
+        if (load.joined()) {
+            return " had the fullest shared sandbox with a free slot";
+        }
+        return switch (call.kind()) {
+            case WARM -> " had the idle sandbox that was used last";
+            case COLD -> " had the new sandbox that was ready at its turn";
+            default -> " had the sandbox that was free at its turn";
+        };
+    }
+
+    private String workerLoad() {
+        return load.availableCpu() == 0
+                ? ""
+                : "; its load with this call was %s (demand %s, available cores %s)"
+                        .formatted(
+                                LoadText.load((double) load.cpuDemand() / load.availableCpu()),
+                                LoadText.cores(load.cpuDemand()),
+                                LoadText.cores(load.availableCpu()));
     }
 
     private String whyStartedThere() {
@@ -226,6 +310,8 @@ public final class CallStory {
                 switch (start.startCause()) {
                     case PROVISIONED -> "as provisioned";
                     case EXPECTED -> "ahead of an expected call";
+                    case REBALANCE ->
+                            "in the background, to move the function off an overloaded or slow worker";
                     default -> "for a call that waited";
                 };
         final String rule =
@@ -240,7 +326,15 @@ public final class CallStory {
                         start.startNs() < 0 ? "" : ", in " + duration(start.startNs()),
                         start.workers() == 1
                                 ? "this was the only worker in use"
-                                : "of " + start.workers() + " workers " + rule,
+                                : "of "
+                                        + start.workers()
+                                        + " workers "
+                                        + (load.workerByLoad()
+                                                ? "the policy chose one without a free core, so load decided for this one"
+                                                : rule)
+                                        + (load.avoidedSuspects()
+                                                ? "; suspect and faulty workers were avoided"
+                                                : ""),
                         start.freeMb(),
                         start.onWorker(),
                         start.inZone());
@@ -269,6 +363,10 @@ public final class CallStory {
                     "provisioned sandboxes, or a higher scale-up rate: see 'berth functions set --help'";
             case NO_CAPACITY, FAIR_SHARE ->
                     "more workers, or less memory for the function: see 'berth workers list'";
+            case NO_CPU ->
+                    "more workers, or more CPUs for them: 'berth workers list' shows their load";
+            case NO_START_SLOT ->
+                    "provisioned sandboxes, or more workers: see 'berth functions set --help'";
             case NO_LABELLED_WORKER -> "a worker with these labels in berth.worker.labels";
             case START_FAILED -> "'berth functions describe' says why the last start failed";
             default -> "";

@@ -11,6 +11,7 @@ import io.berth.client.TenantInfo;
 import io.berth.client.WorkerInfo;
 import io.berth.ops.output.Choices;
 import io.berth.schemas.protocol.InvocationState;
+import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import io.berth.wire.Drafts;
@@ -177,6 +178,17 @@ public final class Reports {
         map.put("sandboxId", isPlaced ? Long.toUnsignedString(invocation.sandboxId()) : null);
         map.put("token", isPlaced ? Long.toUnsignedString(invocation.token()) : null);
         return map;
+    }
+
+    /** Explains a cause of waiting that depends on load; null for other causes. */
+    public static String meaning(final RejectReason cause) {
+        return switch (cause) {
+            case NO_CPU ->
+                    "NO_CPU: the workers are saturated, so calls wait for running sandboxes; see 'berth workers list'";
+            case NO_START_SLOT ->
+                    "NO_START_SLOT: the workers with room are busy starting other sandboxes";
+            default -> null;
+        };
     }
 
     /** What its worker last told of a booking: running, idle, or new while it has told nothing. */

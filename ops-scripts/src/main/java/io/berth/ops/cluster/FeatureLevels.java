@@ -48,14 +48,21 @@ public final class FeatureLevels {
         if (inForce >= FeatureLevel.NEWEST) {
             return text;
         }
-        final String obstacle = obstacle(FeatureLevel.NEWEST);
-        return obstacle == null
-                ? text
-                        + "; level "
-                        + FeatureLevel.NEWEST
-                        + " is possible: berth policy set --feature-level "
-                        + FeatureLevel.NEWEST
-                : text + "; level " + FeatureLevel.NEWEST + " is not possible yet: " + obstacle;
+        int possible = FeatureLevel.NEWEST;
+        while (possible > inForce && obstacle(possible) != null) {
+            possible--;
+        }
+        final String advice =
+                possible > inForce
+                        ? "; level %s is possible: berth policy set --feature-level %<s"
+                                .formatted(possible)
+                        : "";
+        final String blocked =
+                possible < FeatureLevel.NEWEST
+                        ? "; level %s is not possible yet: %s"
+                                .formatted(FeatureLevel.NEWEST, obstacle(FeatureLevel.NEWEST))
+                        : "";
+        return text + advice + blocked;
     }
 
     /** When a level that was set comes into force. */

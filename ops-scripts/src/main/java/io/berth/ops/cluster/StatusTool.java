@@ -4,11 +4,11 @@ import io.berth.client.CellStatus;
 import io.berth.client.WorkerInfo;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
+import io.berth.ops.cell.WorkerList;
 import io.berth.ops.output.TextTable;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class StatusTool {
         if (status != null) {
             report.put("state", Reports.of(status));
             report.put("cellEpoch", epochs);
-            report.put("workers", workers.stream().map(Reports::of).toList());
+            report.put("workers", WorkerList.of(workers));
         }
         return report;
     }
@@ -161,7 +161,7 @@ public final class StatusTool {
         if (report.get("state") instanceof Map<?, ?> state) {
             printState((Map<String, Object>) state, out);
             printEpoch((Map<String, Object>) report.get("cellEpoch"), out);
-            printWorkers((List<Map<String, Object>>) report.get("workers"), out);
+            WorkerList.print((List<Map<String, Object>>) report.get("workers"), out);
         }
     }
 
@@ -256,42 +256,5 @@ public final class StatusTool {
                     epochs.get("newestToken"));
         }
         out.println();
-    }
-
-    /** Prints workers as {@link Reports#of(WorkerInfo)} gives them. */
-    public static void printWorkers(
-            final List<Map<String, Object>> workers, final PrintStream out) {
-        if (workers.isEmpty()) {
-            out.println("no workers");
-            return;
-        }
-        TextTable.of(workers)
-                .column("WORKER", worker -> worker.get("name"))
-                .column("STATE", worker -> worker.get("state"))
-                .column("ZONE", worker -> worker.get("zone"))
-                .column("ENDPOINT", worker -> worker.get("endpoint"))
-                .column("MEMORY MB", worker -> worker.get("memoryMb"))
-                .column("USED MB", worker -> worker.get("usedMb"))
-                .column("SANDBOXES", worker -> worker.get("sandboxes"))
-                .column("BUSY", worker -> worker.get("sandboxesBusy"))
-                .column("LABELS", one -> "".equals(one.get("labels")) ? "-" : one.get("labels"))
-                .column("MARKS", StatusTool::marks)
-                .column("HEARD MS AGO", one -> Math.round((double) one.get("lastHeardAgeMs")))
-                .print(out);
-    }
-
-    private static String marks(final Map<String, Object> worker) {
-        final List<String> marks = new ArrayList<>();
-        if (Boolean.TRUE.equals(worker.get("drained"))) {
-            final Object left = worker.get("drainRemainingMs");
-            marks.add(
-                    left == null
-                            ? "drained"
-                            : "drained, " + Math.round((double) left) + " ms left");
-        }
-        if (Boolean.TRUE.equals(worker.get("suspect"))) {
-            marks.add("suspect");
-        }
-        return marks.isEmpty() ? "-" : String.join(", ", marks);
     }
 }

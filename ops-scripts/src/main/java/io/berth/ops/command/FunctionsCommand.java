@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.code.BadCode;
@@ -12,6 +13,8 @@ import io.berth.ops.cell.Reports;
 import io.berth.ops.output.Errors;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.BookingMode;
+import io.berth.schemas.protocol.InvocationState;
+import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import io.berth.wire.NameText;
@@ -22,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -239,12 +243,33 @@ public final class FunctionsCommand {
         Map<String, ?> ask(final AdminSession cell) {
             final FunctionInfo found = cell.describeFunction(function.tenant(), function.name());
             final Map<String, Object> report = withManifest(found);
+            final RejectReason cause = waitCause(cell, found);
+            if (cause != RejectReason.NONE) {
+                report.put("queuedFor", cause.name());
+            }
             show(DeploymentCount.forPeople(found, report));
+            if (Reports.meaning(cause) != null) {
+                out.println(Reports.meaning(cause));
+            }
             DeploymentCount.explain(found, output);
             if (found.bookings() != null && found.bookings().held() > 0) {
                 out.println(Reports.AS_LAST_TOLD);
             }
             return report;
+        }
+
+        /** Bookings come with feature level 2, whose leaders all explain calls. */
+        private static RejectReason waitCause(final AdminSession cell, final FunctionInfo found) {
+            final List<ExplainedCall> calls =
+                    found.queued() == 0 || found.bookings() == null
+                            ? null
+                            : cell.explain(found.settings().tenant(), found.settings().name());
+            return Stream.ofNullable(calls)
+                    .flatMap(List::stream)
+                    .filter(call -> call.state() == InvocationState.QUEUED)
+                    .map(call -> call.obstacle().cause())
+                    .findFirst()
+                    .orElse(RejectReason.NONE);
         }
 
         /** A caller gets the rest, as does whoever can't reach the nodes by TCP. */

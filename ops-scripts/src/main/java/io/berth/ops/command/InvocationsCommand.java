@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -149,6 +150,11 @@ public final class InvocationsCommand {
             if (invocations.stream().anyMatch(one -> one.booking() != null)) {
                 out.println(Reports.AS_LAST_TOLD);
             }
+            invocations.stream()
+                    .map(one -> Reports.meaning(one.cause()))
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .forEach(out::println);
             if (invocations.stream().anyMatch(ListCommand::isLost)) {
                 out.println(
                         "LOST: its caller knows, its slot is counted until the time given; 'berth"

@@ -42,7 +42,7 @@ public final class PolicyCommand {
                 names = "--feature-level",
                 paramLabel = "N",
                 description = {
-                    "Have the cell decide as this version does, from the next leader on; there is no way back.",
+                    "Raise the feature level, from the next leader on; it cannot be lowered. Release 0.2 has level 2, and level 3 adds load balancing.",
                     "berth cluster status says when it is possible."
                 })
         private Integer featureLevel;

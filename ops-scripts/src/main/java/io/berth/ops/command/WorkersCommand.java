@@ -3,7 +3,7 @@ package io.berth.ops.command;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
-import io.berth.ops.cluster.StatusTool;
+import io.berth.ops.cell.WorkerList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -38,13 +38,12 @@ public final class WorkersCommand {
     @Command(
             name = "list",
             description =
-                    "Lists the workers that the cell knows, with state, memory and sandboxes.")
+                    "Lists the workers that the cell knows, with state, memory, sandboxes and CPU load.")
     static final class ListCommand extends CellCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
-            final List<Map<String, Object>> workers =
-                    cell.listWorkers().stream().map(Reports::of).toList();
-            StatusTool.printWorkers(workers, out);
+            final List<Map<String, Object>> workers = WorkerList.of(cell.listWorkers());
+            WorkerList.print(workers, out);
             return Map.of("workers", workers);
         }
     }

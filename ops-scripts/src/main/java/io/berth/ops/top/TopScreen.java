@@ -3,6 +3,7 @@ package io.berth.ops.top;
 import static io.berth.ops.output.PlainText.number;
 
 import io.berth.ops.cluster.CellLook;
+import io.berth.ops.output.LoadText;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import io.berth.placement.CellOverview;
@@ -35,6 +36,9 @@ public final class TopScreen {
     private static final int NUMBERS_WIDTH = 56;
 
     private static final int SLOTS_WIDTH = 8;
+
+    /** What the table of workers needs beyond {@link #NUMBERS_WIDTH} while they report load. */
+    private static final int LOAD_WIDTH = 12;
 
     private final Deque<CellLook> looks = new ArrayDeque<>();
     private final String cellName;
@@ -93,6 +97,12 @@ public final class TopScreen {
         if (cell.workerStates().getOrDefault("active", 0L) == 0) {
             problems.add("no worker takes calls");
         }
+        for (final WorkerUse one : cell.workers()) {
+            if (one.cpu().faulty()) {
+                problems.add(
+                        "worker " + one.name() + " is FAULTY: its log names the fault of its host");
+            }
+        }
         if (!rates.of(CellOverview::refusals).isEmpty()) {
             problems.add(
                     "refused/s "
@@ -108,7 +118,7 @@ public final class TopScreen {
         for (final WorkerUse one : cell.workers()) {
             if (one.state() == WorkerState.DEAD || one.state() == WorkerState.DISCONNECTED) {
                 problems.add("worker " + one.name() + " is " + one.state());
-            } else if (one.suspect()) {
+            } else if (one.suspect() && !one.cpu().faulty()) {
                 problems.add("worker " + one.name() + " is avoided: starts fail there");
             }
         }
@@ -152,6 +162,30 @@ public final class TopScreen {
                         + parts(cell.workerStates())
                         + ", sandboxes "
                         + parts(cell.sandboxStates()));
+        addLoad(cell, lines);
+    }
+
+    private static void addLoad(final CellOverview cell, final List<String> lines) {
+        final CellOverview.FleetLoad load = cell.load();
+        if (load.available() > 0) {
+            lines.add(
+                    "cpu       load %s: demand %s, available %s of %s cores"
+                            .formatted(
+                                    LoadText.load((double) load.demand() / load.available()),
+                                    LoadText.cores(load.demand()),
+                                    LoadText.cores(load.available()),
+                                    LoadText.cores(load.cores())));
+        }
+        if (load.queuedForCpu() + load.queuedForStartSlot() > 0) {
+            lines.add(
+                    "waiting   "
+                            + parts(
+                                    Map.of(
+                                            "for CPU",
+                                            load.queuedForCpu(),
+                                            "for a start slot",
+                                            load.queuedForStartSlot())));
+        }
     }
 
     private static String latency(
@@ -179,10 +213,18 @@ public final class TopScreen {
     private static List<String> functions(final Rates rates, final int width) {
         final boolean isAnyShared =
                 rates.functions().stream().anyMatch(one -> one.now().perSandbox() > 1);
-        final int nameWidth = isAnyShared ? width - SLOTS_WIDTH : width;
+        final int queuedWidth =
+                rates.functions().stream()
+                        .mapToInt(one -> queued(one.now()).length())
+                        .max()
+                        .orElse(0);
+        final int nameWidth =
+                width
+                        - (isAnyShared ? SLOTS_WIDTH : 0)
+                        - Math.max(0, queuedWidth - "QUEUED".length());
         final TextTable<Rates.OfFunction> table =
                 TextTable.of(rates.functions())
-                        .column("FUNCTION", one -> shorten(one.name(), nameWidth))
+                        .column("FUNCTION", one -> shorten(one.name(), Math.max(2, nameWidth)))
                         .column("RUNS/S", one -> number(one.runs()))
                         .column("RUN MS", one -> one.runNs() < 0 ? "-" : number(one.runNs() / 1e6))
                         .column("COLD/S", one -> number(one.cold()))
@@ -191,11 +233,18 @@ public final class TopScreen {
                         .column(
                                 "LIMIT",
                                 one -> one.now().reserved() < 0 ? "-" : one.now().reserved())
-                        .column("QUEUED", one -> one.now().queued());
+                        .column("QUEUED", one -> queued(one.now()));
         if (isAnyShared) {
             table.column("SLOTS", one -> one.now().sandboxes() + "x" + one.now().perSandbox());
         }
         return table.lines();
+    }
+
+    private static String queued(final CellOverview.FunctionUse function) {
+        if (function.queuedForCpu() > 0) {
+            return function.queued() + " cpu";
+        }
+        return function.queued() + (function.queuedForStartSlot() > 0 ? " start" : "");
     }
 
     private static List<String> tenants(final CellOverview cell, final int width) {
@@ -214,21 +263,55 @@ public final class TopScreen {
     }
 
     private static List<String> workers(final CellOverview cell, final int width) {
-        return TextTable.of(
-                        mostFirst(
-                                cell.workers(),
-                                one ->
-                                        one.state() == WorkerState.ACTIVE
-                                                ? one.sandboxes()
-                                                : Long.MAX_VALUE))
-                .column("WORKER", one -> shorten(one.name(), width))
-                .column("STATE", WorkerUse::state)
-                .column("ZONE", WorkerUse::zone)
-                .column("SANDBOXES", WorkerUse::sandboxes)
-                .column("BUSY", WorkerUse::busy)
-                .column("STARTING", WorkerUse::starting)
-                .column("MEMORY %", one -> 100L * one.usedMb() / Math.max(1, one.memoryMb()))
-                .lines();
+        final boolean hasLoad = cell.workers().stream().anyMatch(one -> one.cpu().cores() > 0);
+        final List<WorkerUse> workers =
+                cell.workers().stream()
+                        .sorted(
+                                Comparator.comparing(
+                                                (WorkerUse one) ->
+                                                        one.state() != WorkerState.ACTIVE
+                                                                || one.cpu().faulty())
+                                        .thenComparingLong(one -> one.cpu().loadPermille())
+                                        .thenComparingInt(WorkerUse::sandboxes)
+                                        .reversed())
+                        .toList();
+        final TextTable<WorkerUse> table =
+                TextTable.of(workers)
+                        .column(
+                                "WORKER",
+                                one -> shorten(one.name(), hasLoad ? width - LOAD_WIDTH : width))
+                        .column("STATE", TopScreen::stateOf)
+                        .column("ZONE", WorkerUse::zone)
+                        .column("SANDBOXES", WorkerUse::sandboxes)
+                        .column("BUSY", WorkerUse::busy)
+                        .column("STARTING", WorkerUse::starting)
+                        .column("MEM %", one -> 100L * one.usedMb() / Math.max(1, one.memoryMb()));
+        if (hasLoad) {
+            table.column(
+                            "CORES",
+                            one ->
+                                    one.cpu().cores() == 0
+                                            ? "-"
+                                            : LoadText.cores(one.cpu().available())
+                                                    + "/"
+                                                    + LoadText.cores(one.cpu().cores()))
+                    .column(
+                            "LOAD",
+                            one ->
+                                    one.cpu().cores() == 0
+                                            ? "-"
+                                            : LoadText.load(one.cpu().loadPermille() / 1e3));
+        }
+        return table.lines();
+    }
+
+    private static String stateOf(final WorkerUse worker) {
+        if (worker.cpu().faulty()) {
+            return "FAULTY";
+        }
+        return worker.state() == WorkerState.ACTIVE && worker.cpu().slow()
+                ? "SLOW"
+                : worker.state().name();
     }
 
     private static <T> List<T> mostFirst(final List<T> all, final ToLongFunction<T> size) {

@@ -107,4 +107,121 @@ class CallStoryTest {
         assertNull(CallId.parse("2026"));
         assertNull(CallId.parse("1.2.3"));
     }
+
+    private static Map<String, String> story(
+            final InvocationState state,
+            final ExplainedCall.Obstacle obstacle,
+            final StartCause startCause,
+            final ExplainedCall.Load load) {
+        final boolean isPlaced = state == InvocationState.COMPLETED;
+        return new CallStory(
+                        new ExplainedCall(
+                                new CallId(ID, 7, 0, 1),
+                                state,
+                                isPlaced ? PlacementKind.QUEUED : PlacementKind.NONE,
+                                10 * SECOND,
+                                isPlaced ? 8 * SECOND : -1,
+                                3 * SECOND,
+                                isPlaced ? 1 : 0,
+                                -1,
+                                load.bookedCpuWaitNs() > 0,
+                                0,
+                                255,
+                                1,
+                                obstacle,
+                                new ExplainedCall.Arrival(0, 2, 0, 0, 5, StopCause.NONE, -1),
+                                new ExplainedCall.Start(
+                                        startCause,
+                                        PlacementPolicy.HYBRID,
+                                        SECOND,
+                                        3,
+                                        512,
+                                        0,
+                                        0,
+                                        false),
+                                "shop",
+                                "f",
+                                "w1",
+                                load))
+                .answers();
+    }
+
+    @Test
+    void shouldTellEachWaitAndThatLoadChoseTheWorker() {
+        final Map<String, String> story =
+                story(
+                        InvocationState.COMPLETED,
+                        new ExplainedCall.Obstacle(RejectReason.NONE, RejectReason.NO_CPU, 0, 0),
+                        StartCause.REBALANCE,
+                        new ExplainedCall.Load(
+                                3 * SECOND / 2,
+                                SECOND / 2,
+                                4 * SECOND,
+                                2_000,
+                                3_000,
+                                false,
+                                false,
+                                true,
+                                true,
+                                true));
+        assertEquals(
+                "waited for CPU (1.5 s): all eligible workers were saturated",
+                story.get("why queued"));
+        assertEquals("waited for a start slot (500 ms)", story.get("also"));
+        assertEquals(
+                "w1 (zone 1) was less loaded than the worker of the preferred sandbox, which had no free core; its load with this call was 1.50 (demand 3, available cores 2)",
+                story.get("why this worker"));
+        assertEquals(
+                "started in the background, to move the function off an overloaded or slow worker, in 1 s; of 3 workers the policy chose one without a free core, so load decided for this one; suspect and faulty workers were avoided; it had 512 MB free and 0 of the function, its zone 0",
+                story.get("its sandbox"));
+        assertTrue(
+                story.get("later calls").endsWith("waited for CPU during 4 s of this one"),
+                story::toString);
+    }
+
+    @Test
+    void shouldNotSayThatACallDidNotRunIfAnotherBookingMayHaveServedIt() {
+        final ExplainedCall.Load load =
+                new ExplainedCall.Load(7 * SECOND, 0, 0, 0, 0, true, false, false, false, false);
+        final Map<String, String> late =
+                story(
+                        InvocationState.REJECTED,
+                        new ExplainedCall.Obstacle(
+                                RejectReason.DEADLINE, RejectReason.NO_CPU, 0, 0),
+                        StartCause.NONE,
+                        load);
+        assertEquals("refused after 7 s, it got no booking", late.get("outcome"));
+        assertEquals(
+                "DEADLINE, waited for CPU (7 s): all eligible workers were saturated",
+                late.get("why refused"));
+        assertTrue(
+                late.get("request").contains("may have run the call under one of those"),
+                late::toString);
+        assertEquals(
+                "CANCELLED after 7 s in the queue: its client needed no further booking, left, or cancelled it",
+                story(
+                                InvocationState.CANCELLED,
+                                new ExplainedCall.Obstacle(
+                                        RejectReason.NONE, RejectReason.NO_CPU, 0, 0),
+                                StartCause.NONE,
+                                load)
+                        .get("outcome"));
+    }
+
+    @Test
+    void shouldNotBlameMemoryIfOnlyStartSlotsWereShort() {
+        assertEquals(
+                "NO_CAPACITY, no start slot was free: the workers with room for it were busy starting other sandboxes",
+                story(
+                                InvocationState.REJECTED,
+                                new ExplainedCall.Obstacle(
+                                        RejectReason.NO_CAPACITY,
+                                        RejectReason.NO_START_SLOT,
+                                        128,
+                                        0),
+                                StartCause.NONE,
+                                new ExplainedCall.Load(
+                                        0, 0, 0, 0, 0, false, false, false, false, false))
+                        .get("why refused"));
+    }
 }

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.ops.cluster.CellLook;
 import io.berth.ops.cluster.NodeView;
 import io.berth.placement.CellOverview;
+import io.berth.placement.CellOverview.FleetLoad;
+import io.berth.placement.CellOverview.WorkerUse;
+import io.berth.placement.CpuFigures;
 import io.berth.schemas.protocol.WorkerState;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +18,15 @@ import org.junit.jupiter.api.Test;
 class TopScreenTest {
     private final TopScreen screen = new TopScreen("prod");
     private int perSandbox = 1;
+    private int queuedForCpu;
+    private int rows = 23;
+    private FleetLoad load = FleetLoad.UNKNOWN;
+    private List<WorkerUse> workers = List.of(worker("w", WorkerState.DEAD, CpuFigures.UNKNOWN));
+
+    private static WorkerUse worker(
+            final String name, final WorkerState state, final CpuFigures cpu) {
+        return new WorkerUse(name, state, cpu.faulty(), 0, 4, 1, 0, 50, 100, cpu);
+    }
 
     /** So many runs of 2 ms by that second, of each of 40 functions. */
     private void look(final int term, final int second, final long runs) {
@@ -46,19 +58,20 @@ class TopScreenTest {
                                                         i + "\u009b" + "f".repeat(60),
                                                         0,
                                                         -1,
-                                                        0,
+                                                        queuedForCpu,
                                                         16,
                                                         perSandbox,
                                                         0,
                                                         runs,
                                                         runs * 2_000_000,
                                                         0,
+                                                        0,
+                                                        queuedForCpu,
                                                         0))
                                 .toList(),
                         List.of(new CellOverview.TenantUse("t", 5, 5, 3)),
-                        List.of(
-                                new CellOverview.WorkerUse(
-                                        "w", WorkerState.DEAD, false, 0, 4, 1, 0, 50, 100)));
+                        workers,
+                        load);
         final NodeView leader =
                 new NodeView(0, true, NodeView.LEADER, term, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 2, 2);
         screen.add(
@@ -68,9 +81,9 @@ class TopScreenTest {
 
     private void assertShows(final String... wanted) {
         final List<String> lines =
-                screen.lines(23, 80).stream().map(line -> line.replaceAll(" +", " ")).toList();
+                screen.lines(rows, 80).stream().map(line -> line.replaceAll(" +", " ")).toList();
         assertTrue(lines.containsAll(List.of(wanted)), () -> String.join("\n", lines));
-        assertTrue(screen.lines(23, 80).stream().allMatch(line -> line.length() <= 80));
+        assertTrue(screen.lines(rows, 80).stream().allMatch(line -> line.length() <= 80));
     }
 
     @Test
@@ -105,5 +118,32 @@ class TopScreenTest {
         perSandbox = 64;
         look(1, 0, 0);
         assertShows("t/0?" + "f".repeat(11) + "~ 0 - 0 0 0 - 0 16x64");
+    }
+
+    @Test
+    void shouldShowTheLoadOfWorkersAndNameAFaultyOne() {
+        rows = 30;
+        queuedForCpu = 120;
+        load = new FleetLoad(20_000, 13_500, 27_000, 1, 1, 1, 120, 3);
+        workers =
+                List.of(
+                        worker("older", WorkerState.ACTIVE, CpuFigures.UNKNOWN),
+                        worker(
+                                "a-worker-with-a-long-name",
+                                WorkerState.ACTIVE,
+                                new CpuFigures(16_000, 12_500, 25_000, true, false)),
+                        worker(
+                                "broken",
+                                WorkerState.ACTIVE,
+                                new CpuFigures(4_000, 4_000, 0, false, true)));
+        look(1, 0, 0);
+        assertShows(
+                "WRONG worker broken is FAULTY: its log names the fault of its host",
+                "cpu load 2.00: demand 27, available 13.5 of 20 cores",
+                "waiting 123 (for CPU 120, for a start slot 3)",
+                "t/0?" + "f".repeat(18) + "~ 0 - 0 0 0 - 120 cpu",
+                "broken FAULTY 0 4 1 0 50 4/4 0.00",
+                "a-worker-wi~ SLOW 0 4 1 0 50 12.5/16 2.00",
+                "older ACTIVE 0 4 1 0 50 - -");
     }
 }
