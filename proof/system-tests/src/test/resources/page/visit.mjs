@@ -127,6 +127,8 @@ async function seesLoad() {
     await see("tr[data-key=talk] .slow", /^≤ \d/);
     await see("#tiles", /mean wait [1-9]/);
     await see("#workers .states", /[12] busy/);
+    await see("#workers .load", /^CPU load \d/);
+    await see("#workers .cores", /of [\d.]+ cores available/);
     assert.equal(await page.inputValue(":focus"), "half typed");
     await page.click("#pause");
     await see("#state", "Paused");
@@ -134,6 +136,50 @@ async function seesLoad() {
     isLoading = false;
     await Promise.all(callers);
   }
+}
+
+/** A real cluster has no slow or faulty worker on demand, so this changes the leader's response. */
+async function seesTroubledWorkers() {
+  const healthy = { cores: 4000, available: 3000, demand: 1500, slow: false, faulty: false };
+  const loads = {
+    busy: healthy,
+    crowded: { ...healthy, available: 1000, demand: 2500, slow: true },
+    broken: { ...healthy, demand: 0, faulty: true },
+    older: undefined,
+  };
+  await page.route("**/overview", async (route) => {
+    const json = await (await route.fetch()).json();
+    const [first] = json.tenant.workers;
+    json.tenant.workers = Object.entries(loads).map(([name, cpu]) => ({ ...first, name, cpu }));
+    json.tenant.workerCount = json.tenant.workers.length;
+    for (const one of json.tenant.functions) {
+      Object.assign(one, { inFlight: 0, queuedForCpu: one.name === "talk" ? 3 : 0 });
+      one.queuedForStartSlot = one.name === MARKUP ? 1 : 0;
+    }
+    await route.fulfill({ json });
+  });
+  await page.click("#pause");
+  await see("#problems", "A fault of the host prevents the start of processes on broken.");
+  await page.click("#pause");
+  await page.unrouteAll({ behavior: "wait" });
+
+  /** @param {string} selector */
+  const texts = (selector) => page.locator(selector).allTextContents();
+  assert.deepEqual(await texts("#workers .flag"), ["faulty", "", "slow, saturated", ""]);
+  assert.deepEqual(await texts("#workers .load"), [
+    "CPU load 0\u00a0%",
+    "CPU load 50\u00a0%",
+    "CPU load 250\u00a0%",
+    "CPU load is not reported",
+  ]);
+  await see("li[data-key=crowded] .cores", "1 of 4 cores available");
+  assert.equal(await page.getAttribute("li[data-key=crowded] .others", "style"), "width: 75%;");
+  assert.equal(await page.isVisible("li[data-key=older] .cpu"), false);
+  assert.deepEqual(await texts("#functions .flag"), [
+    "waits for a start slot",
+    "switched off",
+    "waits for CPU",
+  ]);
 }
 
 async function canReadItEverywhere() {
@@ -236,6 +282,7 @@ try {
   await seesOnlyTheOwnTenant();
   await callsAndReadsLogs();
   await seesLoad();
+  await seesTroubledWorkers();
   await canReadItEverywhere();
   await outlivesLeaderAndConnection();
   await pausesWithAnAnswerUnderWay();

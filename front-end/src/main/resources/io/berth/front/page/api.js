@@ -7,14 +7,16 @@
  *   workers: WorkerUse[]}} Tenant
  * @typedef {{name: string, kind: string, memoryMb: number, timeoutNs: number, reserved: number,
  *   provisioned: number, perSandbox: number, maxQueued: number, inFlight: number, queued: number,
- *   sandboxes: number, failedStarts: number, versions: number[], aliases: Alias[],
- *   counts: Counts}} FunctionUse
+ *   queuedForCpu?: number, queuedForStartSlot?: number, sandboxes: number, failedStarts: number,
+ *   versions: number[], aliases: Alias[], counts: Counts}} FunctionUse
  * @typedef {{name: string,
  *   route: {version: number, secondVersion: number, secondWeight: number}}} Alias
  * @typedef {{runs: number, runNs: number, runBuckets: number[], waitNs: number, cold: number,
  *   refused: number}} Counts
  * @typedef {{name: string, state: string, zone: number, memoryMb: number, usedMb: number,
- *   sandboxes: Record<string, number>, functions: Record<string, number>}} WorkerUse
+ *   sandboxes: Record<string, number>, functions: Record<string, number>, cpu?: CpuFigures}} WorkerUse
+ * @typedef {{cores: number, available: number, demand: number, slow: boolean,
+ *   faulty: boolean}} CpuFigures in millicores; a leader of release 0.2 sends none
  * @typedef {{timeMs: number, worker: string, function: string, requestId: string,
  *   text: string}} LogLine
  * @typedef {{function: string, call: string, cursor: Record<string, number>}} LogQuery

@@ -13,7 +13,13 @@ function flagOf(one) {
   if (one.failedStarts > 0) {
     return "does not start";
   }
-  return one.reserved > 0 && one.inFlight >= one.reserved ? "at its limit" : "";
+  if (one.reserved > 0 && one.inFlight >= one.reserved) {
+    return "at its limit";
+  }
+  if (one.queuedForCpu) {
+    return "waits for CPU";
+  }
+  return one.queuedForStartSlot ? "waits for a start slot" : "";
 }
 
 /**

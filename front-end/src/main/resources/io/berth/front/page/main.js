@@ -31,9 +31,12 @@ function problemsOf(tenant) {
   const away = tenant.workers
     .filter((one) => ["DISCONNECTED", "DEAD"].includes(one.state))
     .map((one) => one.name);
+  const faulty = tenant.workers.filter((one) => one.cpu?.faulty).map((one) => one.name);
   return [
     tenant.workerCount === 0 && "The cell has no worker, so no call can run.",
     away.length > 0 && `No contact with ${away.join(", ")}.`,
+    faulty.length > 0 &&
+      `A fault of the host prevents the start of processes on ${faulty.join(", ")}.`,
     failing.length > 0 && `Starts of ${failing.join(", ")} fail. A call or the logs say why.`,
   ].filter((text) => text !== false);
 }

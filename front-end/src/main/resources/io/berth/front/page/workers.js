@@ -1,15 +1,48 @@
-// The workers, with a mark for each sandbox that the tenant has there.
+// The workers, with their load and a mark for each sandbox that the tenant has there.
 
-/** @import {Tenant, WorkerUse} from "./api.js" */
+/** @import {CpuFigures, Tenant, WorkerUse} from "./api.js" */
 import { fill, find, showRows } from "./dom.js";
 import { byName, number, partOf } from "./format.js";
 
 const MOST_MARKS = 60;
+const MILLICORES = 1000;
 
 /** @param {Tenant} tenant */
 export function showWorkers(tenant) {
   fill({ "#worker-count": partOf(tenant.workers.length, tenant.workerCount) });
   showRows(find("#workers"), "#worker-row", byName(tenant.workers), showWorker);
+}
+
+/** @param {WorkerUse} worker */
+function flagOf({ state, cpu }) {
+  const flags = [
+    state !== "ACTIVE" && state.toLowerCase(),
+    cpu?.faulty && "faulty",
+    cpu?.slow && "slow",
+    cpu && cpu.demand > cpu.available && "saturated",
+  ];
+  return flags.filter(Boolean).join(", ");
+}
+
+/**
+ * The gauge spans all cores: demand from the left, and other programs from the right.
+ * @param {HTMLElement} row
+ * @param {CpuFigures | undefined} cpu
+ */
+function showLoad(row, cpu) {
+  find(".gauge.cpu", row).hidden = !cpu?.cores;
+  if (!cpu?.cores) {
+    fill({ ".load": "CPU load is not reported", ".cores": "" }, row);
+    return;
+  }
+  const { cores, available, demand } = cpu;
+  const texts = {
+    ".load": `CPU load ${number(Math.round((100 * demand) / available))}\u00a0%`,
+    ".cores": `· ${number(available / MILLICORES)} of ${number(cores / MILLICORES)} cores available`,
+  };
+  fill(texts, row);
+  find(".demand", row).style.width = `${(100 * Math.min(demand, available)) / cores}%`;
+  find(".others", row).style.width = `${(100 * (cores - available)) / cores}%`;
 }
 
 /**
@@ -24,7 +57,7 @@ function showWorker(row, worker) {
   const names = functions.map(([name, count]) => `${name}\u00a0×${number(count)}`).join(", ");
   const texts = {
     h3: worker.name,
-    ".flag": worker.state === "ACTIVE" ? "" : worker.state.toLowerCase(),
+    ".flag": flagOf(worker),
     ".zone": `zone ${worker.zone}`,
     ".memory": `${number(worker.usedMb)} of ${number(worker.memoryMb)} MB`,
     ".states":
@@ -33,7 +66,8 @@ function showWorker(row, worker) {
     ".names": unnamed ? `${names} and ${number(unnamed)} more` : names,
   };
   fill(texts, row);
-  find(".gauge div", row).style.width = `${(100 * worker.usedMb) / worker.memoryMb}%`;
+  showLoad(row, worker.cpu);
+  find(".gauge .used", row).style.width = `${(100 * worker.usedMb) / worker.memoryMb}%`;
   // Of many sandboxes, the marks show the proportions.
   const perMark = Math.ceil(all / MOST_MARKS);
   const marks = states.flatMap(([state, count]) => Array(Math.ceil(count / perMark)).fill(state));
