@@ -207,3 +207,29 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, tenant: t}
             exp_annotations: {summary: "Tenant t is near its limit. See berth tenants list."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_fleet_worker_faulty{cell="bad", instance="a", worker="w1"}', values: '0+0x57 1 1 1'}
+      - {series: 'berth_fleet_worker_faulty{cell="bad", instance="a", worker="w2"}', values: '0+0x60'}
+      - {series: 'berth_fleet_worker_faulty{cell="good", instance="a", worker="w1"}', values: '0+0x59 1'}
+    alert_rule_test:
+      - alertname: BerthWorkerFaulty
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, worker: w1}
+            exp_annotations: {summary: "Worker w1 cannot start processes. Its log names the fault of its host."}
+  # A short dip does not hide a saturation. A burst, or a cell whose workers report no load, does not count as one.
+  - interval: 1m
+    input_series:
+      - {series: 'berth_fleet_cpu_demand_cores{cell="bad", instance="a"}', values: '5+0x54 1 5+0x4'}
+      - {series: 'berth_fleet_cpu_available_cores{cell="bad", instance="a"}', values: '4+0x60'}
+      - {series: 'berth_fleet_cpu_demand_cores{cell="good", instance="a"}', values: '3+0x52 40+0x7'}
+      - {series: 'berth_fleet_cpu_available_cores{cell="good", instance="a"}', values: '4+0x60'}
+      - {series: 'berth_fleet_cpu_demand_cores{cell="older", instance="a"}', values: '0+0x60'}
+      - {series: 'berth_fleet_cpu_available_cores{cell="older", instance="a"}', values: '0+0x60'}
+    alert_rule_test:
+      - alertname: BerthWorkersSaturated
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad}
+            exp_annotations: {summary: "Calls need more than 90 % of the available CPU. Add workers; berth workers list shows their load."}

@@ -71,6 +71,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The worker {{ $labels.instance }} is not ready. Its /ready endpoint gives the reason."
+      - alert: BerthWorkerFaulty
+        expr: max by (cell, worker) (berth_fleet_worker_faulty) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Worker {{ $labels.worker }} cannot start processes. Its log names the fault of its host."
+      - alert: BerthWorkersSaturated
+        expr: avg_over_time((sum by (cell) (berth_fleet_cpu_demand_cores) / (sum by (cell) (berth_fleet_cpu_available_cores) > 0))[5m:15s]) > 0.9
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Calls need more than 90 % of the available CPU. Add workers; berth workers list shows their load."
       - alert: BerthSandboxStuck
         expr: berth_worker_stuck_sandboxes > 0
         for: 5m
