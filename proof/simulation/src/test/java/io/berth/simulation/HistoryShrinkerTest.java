@@ -54,7 +54,8 @@ class HistoryShrinkerTest {
         for (final String name : history.toMap().keySet()) {
             final Map<String, Object> cut = history.toMap();
             cut.remove(name);
-            if (Set.of("bookings", "sharing", "transfers", "versions").contains(name)) {
+            if (Set.of("bookings", "sharing", "transfers", "versions", "cpus", "upgrade")
+                    .contains(name)) {
                 assertEquals(false, SimulationHistory.ofMap(cut).toMap().get(name));
             } else {
                 assertSays(cut, "no history: " + name + " is missing");

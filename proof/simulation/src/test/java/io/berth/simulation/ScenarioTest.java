@@ -184,6 +184,7 @@ class ScenarioTest {
         final int from = scenario.entries();
         scenario.worker().loseSessionUnnoticed();
         scenario.awaitEnd(running);
+        scenario.pass(100 * MS); // The result reaches the caller before the log frees the slot.
         final SimulatedCall next = scenario.call();
         scenario.awaitEnd(next);
 

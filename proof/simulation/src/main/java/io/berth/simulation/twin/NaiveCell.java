@@ -407,6 +407,7 @@ final class NaiveCell extends NaiveSweeps {
                     && slot.holder.isBooking()) {
                 slot.holder.booking = Booking.HEARD;
                 slot.isRunning = use.argument("running");
+                slot.hasRun |= use.number("lastRun") > 0;
                 return slot.holder;
             }
         }

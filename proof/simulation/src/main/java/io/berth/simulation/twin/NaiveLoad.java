@@ -7,7 +7,6 @@ import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.CheckFailure;
 import io.berth.simulation.LiveLoad;
 import io.berth.simulation.ReportedLoad;
-import io.berth.simulation.twin.NaiveRecords.Booking;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Slot;
@@ -132,9 +131,7 @@ final class NaiveLoad {
             return;
         }
         final Worker worker = slot.box.worker;
-        if (slot.charge == 0
-                && isReported(slot)
-                && (slot.holder.booking == Booking.UNHEARD || slot.isRunning)) {
+        if (slot.charge == 0 && isReported(slot) && (!slot.hasRun || slot.isRunning)) {
             worker.bookedDemand = Math.max(0, worker.bookedDemand - slot.box.function.share);
         }
         slot.charge = 0;

@@ -182,6 +182,9 @@ final class NaiveRecords {
         /** Its worker has last said that runs take most of the booking's time. */
         boolean isRunning;
 
+        /** Its worker has named a run under the booking. */
+        boolean hasRun;
+
         /** It is no part of the demand any more. */
         boolean isReleased;
 

@@ -135,19 +135,19 @@ final class StopFollower {
                 box.id);
         check(
                 free.contains(box.worker)
-                        || !claimants.stream()
-                                .allMatch(
-                                        f ->
-                                                cell.healthy(f)
-                                                        .anyMatch(
-                                                                w ->
-                                                                        cell.load.hasFreeCore(w)
-                                                                                && cell
-                                                                                        .surelyMakesRoom(
-                                                                                                w,
-                                                                                                f))),
+                        || !claimants.stream().allMatch(this::evictsBesideFreeCore),
                 "evicted on a loaded worker, though one with a free core can make room",
                 box.id);
+    }
+
+    /** Whether the function needs a free core, and a worker with one can make room for it. */
+    private boolean evictsBesideFreeCore(final Function function) {
+        return (function.soloNs == 0
+                        || function.soloNs / LoadRules.CORE * function.share
+                                >= function.averageStartNs)
+                && cell.healthy(function)
+                        .anyMatch(
+                                w -> cell.load.hasFreeCore(w) && cell.surelyMakesRoom(w, function));
     }
 
     /** Whether its time may be over where the real one chooses how long that is. */

@@ -80,7 +80,7 @@ final class ClientMutants {
                                     + "slot.placement.token",
                             "|| !slot.placed",
                             "a result that is not its own",
-                            random(2, 600)));
+                            random(3, 1500)));
 
     static List<Mutant> all() {
         return ALL;

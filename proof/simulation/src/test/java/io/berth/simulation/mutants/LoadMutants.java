@@ -72,6 +72,14 @@ final class LoadMutants {
                             "the load of",
                             judged("a held function that blocks unmeasured")),
                     ofHeart(
+                            "keeps the estimate of a recalled booking",
+                            "55",
+                            "WorkerLoads",
+                            "invocations.get(booking, InvocationTable.LAST_RUN) == 0",
+                            "invocations.get(booking, InvocationTable.BOOKING) == InvocationTable.UNHEARD",
+                            "the load of",
+                            History.besideTwin(72)),
+                    ofHeart(
                             "adds a report to its estimate for bookings",
                             "55",
                             "WorkerLoads",
@@ -136,6 +144,14 @@ final class LoadMutants {
                             "Eviction",
                             "return hasFreeCore; }",
                             "return !hasFreeCore; }",
+                            "evicted on a loaded worker",
+                            judged("two full workers of which one is loaded")),
+                    ofHeart(
+                            "takes a function that was never measured for a short one",
+                            "56",
+                            "Eviction",
+                            "return soloNs == 0 ||",
+                            "return soloNs != 0 &&",
                             "evicted on a loaded worker",
                             judged("two full workers of which one is loaded")),
                     ofClient(

@@ -46,7 +46,7 @@ final class RequestMutants {
                             "core.invocations.finish(invocation, end, token);",
                             "core.invocations.finish(invocation, end, 0);",
                             "was told NOT_RUN",
-                            random(3, 1100)),
+                            random(3, 1500)),
                     ofHeart(
                             "tells a lost run as never begun",
                             "15",

@@ -98,7 +98,7 @@ final class WorkerMutants {
                             "if (run.token() < slot.lastToken) { return RefuseReason.STALE; }",
                             "",
                             "that does not hold its slot",
-                            random(2, 300)),
+                            random(2, 1500)),
                     ofWorker(
                             "begins again what has ended",
                             "43, 40",
