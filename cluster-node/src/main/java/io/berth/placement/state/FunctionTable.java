@@ -290,7 +290,7 @@ public final class FunctionTable extends RecordTable {
     public static final IntColumn HELD_FOR_CPU = ROW.bits("heldForCpu", 1);
 
     /** Duration of a call that never waits for a CPU; 0 until a worker has measured it. */
-    public static final LongColumn SOLO_RUN_NS = ROW.word("soloRunNs");
+    public static final LongColumn SOLO_RUN_NS = ROW.saved("soloRunNs", ROW.longBits(47));
 
     /** When its queue first waited for CPU since it was last empty; 0 if it has not. */
     public static final LongColumn CPU_WAIT_SINCE_NS = ROW.word("cpuWaitSinceNs");
