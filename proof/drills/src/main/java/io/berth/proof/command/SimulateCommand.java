@@ -24,8 +24,11 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code berth simulate}. */
 @Command(
@@ -46,6 +49,8 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
     private static final int HOT_WORKERS = 16;
     private static final int HOT_CPU_USE = 60;
     private static final Duration HOT_START_UP = Duration.ofMillis(120);
+
+    @Spec private CommandSpec spec;
 
     @Parameters(
             paramLabel = "TRACE_DIR",
@@ -234,9 +239,13 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
     }
 
     private void checkWorkload() {
+        if (!isHot() && directory == null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "give TRACE_DIR, where '-' is the sample, or --hot-functions");
+        }
         Checks.check(
-                isHot() == (directory == null),
-                "give either TRACE_DIR, where '-' is the sample, or --hot-functions");
+                !isHot() || directory == null, "give only one of TRACE_DIR and --hot-functions");
         Checks.range("--hot-functions", hotFunctions, 1, HotFunctions.MAX_FUNCTIONS);
         Checks.check(day >= 0 && day <= 14, "--day is 1 to 14, or 0");
         Checks.check(scale == null || isScale(scale), "--scale is 0.001 to 1000");

@@ -185,10 +185,7 @@ class SimulateCommandTest {
                 "1m");
         assertLine("--clients is 0 to 64", "--clients", "65");
         assertLine("--callers is 0 to 50000", "--callers", "50001");
-        assertLine(
-                "give either TRACE_DIR, where '-' is the sample, or --hot-functions",
-                "--hot-functions",
-                "5");
+        assertLine("give only one of TRACE_DIR and --hot-functions", "--hot-functions", "5");
     }
 
     @Test
