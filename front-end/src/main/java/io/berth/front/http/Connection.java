@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
@@ -69,6 +70,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean isSurplus;
     private boolean isLast;
     private boolean isOldHttp;
+
+    /** The peer sends no more. Its pipelined requests are still answered. */
+    private boolean hasPeerStopped;
+
     private long beganNs;
     private Request request;
     private Upload upload;
@@ -116,6 +121,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
             isLast = true;
             if (state == State.IDLE || state == State.DISCARDING) {
                 context.close();
+            }
+        } else if (event == ChannelInputShutdownEvent.INSTANCE) {
+            hasPeerStopped = true;
+            if (pipelined.isEmpty()) {
+                // An answer that was made at once is a task before this one.
+                context.executor().execute(context::close);
             }
         }
     }
@@ -335,7 +346,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         while (state != State.ANSWERING && !pipelined.isEmpty()) {
             read(pipelined.remove());
         }
-        channel.config().setAutoRead(pipelined.isEmpty());
+        if (!hasPeerStopped) {
+            channel.config().setAutoRead(pipelined.isEmpty());
+        } else if (state != State.ANSWERING) {
+            channel.close();
+        }
     }
 
     @Override

@@ -7,9 +7,8 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 
 /**
- * Decodes the requests of a connection, and closes it when the peer stops sending. The epoll
- * transport reads all that such a peer has sent at once, even while reading is paused. That must
- * neither fill the heap nor cost the peer an answer that is ready.
+ * Decodes the requests of a connection. When a peer stops sending, the epoll transport reads all
+ * that it has sent at once, even while reading is paused. That must not fill the heap.
  */
 final class RequestDecoder extends HttpRequestDecoder {
     private static final int MAX_LINE = 8 << 10;
@@ -45,8 +44,8 @@ final class RequestDecoder extends HttpRequestDecoder {
     public void userEventTriggered(final ChannelHandlerContext context, final Object event)
             throws Exception {
         if (event == ChannelInputShutdownEvent.INSTANCE) {
-            // An answer that was made at once is a task before this one.
-            context.executor().execute(context::close);
+            // The superclass would make an error of a request that was cut off.
+            context.fireUserEventTriggered(event);
         } else {
             super.userEventTriggered(context, event);
         }

@@ -117,6 +117,23 @@ class HttpServerTest {
     }
 
     @Test
+    void shouldAnswerThePipelinedRequestsOfAPeerThatHasStoppedSending() throws Exception {
+        serve(Served.ROOMY);
+        final Peer peer =
+                served.connect()
+                        .send(request("POST /hold", "") + request("POST /hold", ""))
+                        .shutDownOutput();
+        // This takes long enough for the server to see the end of the input.
+        assertEquals("200 x", served.ask("POST /echo", "x").summary());
+        held.take().complete(text("first"));
+        assertEquals("200 first", peer.answer().summary());
+        held.take().complete(text("second"));
+
+        assertEquals("200 second", peer.answer().summary());
+        assertEquals("", peer.rest());
+    }
+
+    @Test
     void shouldTakeTheLargestBodyAndRefuseOneByteMore() throws IOException {
         serve(Served.ROOMY);
         final String largest = "0123456789abcdef".repeat(MIB / 16);
