@@ -22,7 +22,7 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 public final class DutyCycle {
     /** How long a loop keeps the cycle after it has brought work. */
-    static final long LOAN_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    static final long LOAN_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** After so many turns in a row a loop returns to its own sockets. */
     static final int MAX_TURNS = 16;
@@ -309,10 +309,7 @@ public final class DutyCycle {
         }
 
         private void turn(final boolean isReadable) {
-            if (!lock.tryLock()) {
-                waker.run(); // The own thread holds the lock while it waits for the sockets, too.
-                lock.lock();
-            }
+            takeLock();
             int work = 0;
             try {
                 if (duty != null && mayGoOn()) {
@@ -326,6 +323,25 @@ public final class DutyCycle {
                 lock.unlock();
             }
             follow(work);
+        }
+
+        /**
+         * The own thread holds the lock while it waits for the sockets, too. It is woken
+         * repeatedly, as it may take the lock again before this thread has joined the queue.
+         */
+        private void takeLock() {
+            while (!lock.tryLock()) {
+                waker.run();
+                try {
+                    if (lock.tryLock(1, TimeUnit.MILLISECONDS)) {
+                        return;
+                    }
+                } catch (final InterruptedException e) {
+                    lock.lock();
+                    Thread.currentThread().interrupt();
+                    return;
+                }
+            }
         }
 
         /** Sees to it that the next turn comes in time. */
