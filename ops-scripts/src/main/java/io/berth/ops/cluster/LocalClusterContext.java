@@ -31,7 +31,9 @@ public final class LocalClusterContext {
 
     /**
      * The optimising compiler at a fraction of its usual CPU time: it inlines less, hardly
-     * optimises loops, and waits three times as long for a method to become hot.
+     * optimises loops, and waits longer for a method to become hot. The first compiler comes
+     * sooner, since a function with few calls a second would otherwise run on interpreted code for
+     * long.
      */
     private static final List<String> THRIFTY_COMPILER =
             List.of(
@@ -40,6 +42,10 @@ public final class LocalClusterContext {
                     "-XX:InlineSmallCode=1000",
                     "-XX:LoopOptsCount=5",
                     "-XX:LoopUnrollLimit=0",
+                    "-XX:Tier0InvokeNotifyFreqLog=6",
+                    "-XX:Tier3InvocationThreshold=60",
+                    "-XX:Tier4BackEdgeThreshold=400000",
+                    "-XX:Tier4MinInvocationThreshold=10000",
                     "-XX:Tier4InvocationThreshold=15000",
                     "-XX:Tier4CompileThreshold=45000");
 
