@@ -65,12 +65,13 @@ final class CpuGate {
      * Whether the queue of the function waits instead of getting a start on this worker, its best.
      */
     boolean holdsStart(final int function, final int worker) {
-        if (!isSaturated(function, worker, START_LOAD)) {
+        // Its sandboxes are all in use now, even if the last report is from before the burst.
+        final long here =
+                (long) state.fleet.onWorker(function, worker) * core.loads.share(function);
+        if (!isSaturated(function, worker, START_LOAD) && !reaches(here, worker, START_LOAD)) {
             return false;
         }
         // Labels may confine a function to less than its fair share of the fleet.
-        final long here =
-                (long) state.fleet.onWorker(function, worker) * core.loads.share(function);
         final boolean fillsWorker =
                 here >= Math.max(ONE, state.workers.get(worker, WorkerTable.AVAILABLE_CPU));
         return (fillsWorker || hasFairShare(function, 1)) && holdsQueue(function, worker);
@@ -111,9 +112,12 @@ final class CpuGate {
     }
 
     private boolean isSaturated(final int function, final int worker, final int load) {
-        return core.loads.share(function) > 0
-                && core.loads.reports(worker)
-                && core.loads.demand(worker) * ONE
+        return core.loads.share(function) > 0 && reaches(core.loads.demand(worker), worker, load);
+    }
+
+    private boolean reaches(final long demand, final int worker, final int load) {
+        return core.loads.reports(worker)
+                && demand * ONE
                         >= (long) load * state.workers.get(worker, WorkerTable.AVAILABLE_CPU);
     }
 

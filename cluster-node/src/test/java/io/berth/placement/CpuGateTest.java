@@ -41,6 +41,18 @@ class CpuGateTest {
     }
 
     @Test
+    void shouldStartNothingBesideBookingsThatWereReportedBeforeTheBurst() {
+        final long function = fleet.computing("f");
+        fleet.call(function, 3, LoadedCell.BOOKS);
+        fleet.report(worker, host -> host.booked = 500);
+
+        fleet.call(function, 20, LoadedCell.BOOKS);
+
+        assertEquals(3, fleet.starts().size());
+        assertEquals(RejectReason.NO_CPU, fleet.cause());
+    }
+
+    @Test
     void shouldScaleAFunctionThatWaitsOrWasNeverMeasured() {
         final long waits = fleet.function("waits");
         fleet.measure(waits, 1, 100);
@@ -173,14 +185,14 @@ class CpuGateTest {
         final long function = fleet.function("f");
         fleet.call(function, 20, LoadedCell.BOOKS);
         fleet.measure(function, 10, 10);
-        fleet.report(worker, host -> host.booked = 20 * 952);
+        fleet.report(worker, host -> host.booked = 20 * 975);
 
         for (final Said booking : fleet.placed()) {
             final long before = fleet.cell.out.all("revokeToken").size();
             worker.use(booking, 10, 0);
             if (fleet.cell.out.all("revokeToken").size() > before) {
                 worker.bookingOver(WorkerEventKind.BOOKING_ENDED, booking, 10);
-                fleet.report(worker, host -> host.booked -= 952);
+                fleet.report(worker, host -> host.booked -= 975);
             }
         }
 

@@ -123,7 +123,7 @@ class LoadChoiceTest {
     void shouldReplaceTheEstimateForBookingsByTheNextReport() {
         final Cell.Worker worker = fleet.worker("a", 4);
         fleet.call(fleet.computing("f"), 2, LoadedCell.BOOKS);
-        assertEquals(2 * 952, fleet.demandOn(worker));
+        assertEquals(2 * 975, fleet.demandOn(worker));
 
         fleet.report(worker, host -> host.booked = 300);
 
@@ -137,7 +137,7 @@ class LoadChoiceTest {
 
         for (int i = 0; i < 3; i++) {
             fleet.call(function, 1, LoadedCell.BOOKS);
-            assertEquals(952, fleet.demandOn(worker));
+            assertEquals(975, fleet.demandOn(worker));
             worker.bookingOver(WorkerEventKind.BOOKING_RUNS, fleet.placed().get(i), 0);
             worker.bookingOver(WorkerEventKind.BOOKING_ENDED, fleet.placed().get(i), 1);
         }

@@ -183,7 +183,7 @@ class LoadJournalTest {
         fleet.report(crowded, host -> host.available = 200);
         fleet.call(function);
         assertEquals(
-                List.of("b", true, 4_000, 952),
+                List.of("b", true, 4_000, 975),
                 List.of(call(2).worker, call(2).isByLoad, call(2).availableCpu, call(2).cpuDemand));
         assertFalse(call(1).sandbox.isByLoad);
         fleet.complete(fleet.placed().get(1));

@@ -18,7 +18,7 @@ public final class CpuLoad {
      * The time for which a call holds its slot besides its run, while payload and result travel.
      * Because of it, a very short function needs many sandboxes to keep one core busy.
      */
-    public static final long HANDOVER_NS = 500_000;
+    public static final long HANDOVER_NS = 250_000;
 
     /** The least that counts as available: even a crowded CPU gives a worker some time. */
     public static final int MIN_AVAILABLE = ONE / 20;

@@ -28,6 +28,7 @@ final class LoadScenarios {
                                     "a held function that blocks unmeasured",
                                     LoadScenarios::blocks),
                             Map.entry("a held function beside idle CPUs", LoadScenarios::idleCpus),
+                            Map.entry("a burst after a pause", LoadScenarios::burstAfterPause),
                             Map.entry("long calls on one core", LoadScenarios::longCalls),
                             Map.entry(
                                     "short deadlines and a short queue",
@@ -140,6 +141,16 @@ final class LoadScenarios {
             scene.pass(250 * MS);
         }
         expect(scene.count(LoadEvent.WRONG_PREDICTIONS) > 0, "no growth beside idle CPUs");
+    }
+
+    /** The worker has reported its bookings as idle when the second burst comes. */
+    private void burstAfterPause() {
+        begin(true, ROOMY, 1_000);
+        saturate(8);
+        scene.stopCalling();
+        scene.pass(650 * MS);
+        scene.keepBusy(0, FUNCTION, 8, 300 * MS);
+        scene.expectAllRan();
     }
 
     private void longCalls() {

@@ -48,6 +48,7 @@ final class LoadTracker implements LoadListener {
     private final Map<Key, FunctionUse> functions = new HashMap<>();
     private final ArrayList<Sandbox> starting = new ArrayList<>();
 
+    private int idleOfLastRound;
     private long runningDemand;
     private long startDemand;
     private long roundNs;
@@ -162,7 +163,9 @@ final class LoadTracker implements LoadListener {
             final int newSpeed) {
         cores = Math.max(CpuLoad.MIN_AVAILABLE, newCores);
         available = Math.max(CpuLoad.MIN_AVAILABLE, newAvailable);
-        idle = newIdle;
+        // One round with a stall would otherwise start sandboxes that saturated CPUs cannot run.
+        idle = rounds == 0 ? newIdle : Math.min(newIdle, idleOfLastRound);
+        idleOfLastRound = newIdle;
         speed = newSpeed;
         if (rounds++ == 0) {
             roundNs = nowNs;

@@ -20,6 +20,7 @@ class LoadReportTest {
     private final WorkerFixture worker = WorkerFixture.registered().sandbox(1);
     private final LoadListener meter = worker.protocol.load();
     private int available = 2_000;
+    private int idle;
     private long run;
 
     @BeforeEach
@@ -32,7 +33,7 @@ class LoadReportTest {
     }
 
     private void endRound() {
-        meter.onHostCpu(worker.nowNs, 2_000, available, 0, 1_000);
+        meter.onHostCpu(worker.nowNs, 2_000, available, idle, 1_000);
         worker.poll().ackAll();
     }
 
@@ -62,8 +63,23 @@ class LoadReportTest {
         busyRound(50, 200);
 
         assertEquals(
-                List.of(952, 10 * MS, 952L),
+                List.of(975, 10 * MS, 975L),
                 List.of(last().share(), last().runNs(), last().bookedDemand()));
+    }
+
+    @Test
+    void shouldReportIdleCpuOnlyWhenTwoRoundsInARowHaveIt() {
+        busyRound(250, 0);
+        idle = 900;
+        busyRound(250, 0);
+        assertEquals(0, last().idle());
+
+        busyRound(250, 0);
+        assertEquals(900, last().idle());
+
+        idle = 0;
+        busyRound(250, 0);
+        assertEquals(0, last().idle());
     }
 
     @Test
@@ -77,7 +93,7 @@ class LoadReportTest {
     void shouldCountEveryCoreThatAFunctionUses() {
         busyRound(500, 0);
 
-        assertEquals(1_980, last().share());
+        assertEquals(1_990, last().share());
     }
 
     @Test
@@ -198,7 +214,7 @@ class LoadReportTest {
                         .wrapAndApplyHeader(
                                 new UnsafeBuffer(worker.lastResult), 0, new MessageHeaderDecoder());
         assertEquals(
-                List.of(990, 2_000L, 0L),
+                List.of(995, 2_000L, 0L),
                 List.of(result.cpuShare(), result.availableCpu(), result.cpuDemand()));
     }
 }

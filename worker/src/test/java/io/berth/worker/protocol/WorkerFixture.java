@@ -387,6 +387,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     /** A load report, with the share and duration of the first function that it names, or -1. */
     record Load(
             long available,
+            long idle,
             long bookedDemand,
             long startDemand,
             boolean isFaulty,
@@ -403,6 +404,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
             loads.add(
                     new Load(
                             message.availableCpu(),
+                            message.idleCpu(),
                             message.bookedDemand(),
                             message.startDemand(),
                             message.faulty() == BooleanType.TRUE,

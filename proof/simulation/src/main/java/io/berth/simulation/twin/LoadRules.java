@@ -24,7 +24,7 @@ public final class LoadRules {
     static final int LEAST_AVAILABLE = 50;
     static final int MOST_CORES = 4_096 * CORE;
     static final int MOST_SPEED = 65_535;
-    static final long HANDOVER_NS = MS / 2;
+    static final long HANDOVER_NS = MS / 4;
     static final long LONGEST_CALL_NS = 24 * 3_600 * SECOND;
     static final int RECHARGED_CALLS = 64;
 

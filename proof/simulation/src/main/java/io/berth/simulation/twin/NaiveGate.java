@@ -41,12 +41,15 @@ final class NaiveGate {
     // ---- the conditions; each method returns the first that is false, or null
 
     private String againstHoldOfStart(final Function function, final Worker worker) {
-        if (!isSaturated(function, worker, LoadRules.START_LOAD)) {
-            return "condition 1, the load";
-        }
         final long here =
                 function.boxes.stream().filter(box -> box.worker == worker).count()
                         * function.share;
+        final boolean saturatesAlone =
+                worker.available > 0
+                        && here * CORE >= (long) LoadRules.START_LOAD * worker.available;
+        if (!saturatesAlone && !isSaturated(function, worker, LoadRules.START_LOAD)) {
+            return "condition 1, the load";
+        }
         return here < Math.max(CORE, worker.available)
                         && !hasFairShare(function, slots(function), 1)
                 ? "condition 2, the fair share"

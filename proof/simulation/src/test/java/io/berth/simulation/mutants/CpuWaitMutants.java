@@ -31,11 +31,19 @@ final class CpuWaitMutants {
                             "gets a sandbox though",
                             judged("idle sandboxes on a saturated worker")),
                     ofHeart(
+                            "trusts a report from before the burst",
+                            "57.1",
+                            "CpuGate",
+                            "&& !reaches(here, worker, START_LOAD)) {",
+                            ") {",
+                            "gets a start though",
+                            judged("a burst after a pause")),
+                    ofHeart(
                             "holds a start beside CPUs that are not saturated",
                             "57.1",
                             "CpuGate",
-                            "if (!isSaturated(function, worker, START_LOAD)) {",
-                            "if (!isSaturated(function, worker, START_LOAD / 2)) {",
+                            "if (!isSaturated(function, worker, START_LOAD) &&",
+                            "if (!isSaturated(function, worker, START_LOAD / 2) &&",
                             "condition 1",
                             judged("more callers than CPUs")),
                     ofHeart(
