@@ -13,8 +13,6 @@ import java.util.Map;
  * this worker (rule 55). Amounts of CPU are in millicores.
  */
 final class LoadTracker implements LoadListener {
-    /** A start that has not been sampled yet is assumed to compute for this long. */
-    private static final long UNSAMPLED_START_NS = 250_000_000L;
 
     private record Key(long functionId, int version) {}
 
@@ -200,13 +198,18 @@ final class LoadTracker implements LoadListener {
         }
     }
 
+    /**
+     * A start counts as one core until a whole round of its own CPU time is known. Otherwise the
+     * starts that wait for their code would look free, and many would then be launched together.
+     */
     private void measureStarts(final long nowNs) {
         for (int i = 0, size = starting.size(); i < size; i++) {
             final Sandbox sandbox = starting.get(i);
-            if (nowNs - sandbox.commandedNs >= UNSAMPLED_START_NS) {
+            if (sandbox.hasComputed) {
                 setStartDemand(
                         sandbox, fraction(sandbox.sampledStartNs, nowNs, sandbox.commandedNs));
             }
+            sandbox.hasComputed |= sandbox.sampledStartNs > 0;
             sandbox.sampledStartNs = 0;
         }
     }

@@ -40,6 +40,9 @@ final class Sandbox extends Timed {
     /** Time that its start has computed or waited for a CPU in this round of samples. */
     long sampledStartNs;
 
+    /** Whether an earlier round of samples has seen its start use a CPU. */
+    boolean hasComputed;
+
     Sandbox(final StartSandboxDecoder command, final long nowNs) {
         id = command.sandboxId();
         functionId = command.functionId();

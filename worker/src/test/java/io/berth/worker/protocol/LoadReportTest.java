@@ -168,7 +168,11 @@ class LoadReportTest {
         worker.commandStart(2);
         worker.nowNs += 50 * MS;
         endRound();
-        assertEquals(1_000, last().startDemand(), "it is too young to judge");
+        idleRounds(4);
+        assertEquals(1_000, last().startDemand(), "it waits for its code, and will compute");
+        meter.onSandboxCpu(2, MS, 0, true);
+        idleRounds(1);
+        assertEquals(1_000, last().startDemand(), "it has run for only a part of this round");
 
         meter.onSandboxCpu(2, 20 * MS, 5 * MS, true);
         idleRounds(1);
@@ -180,6 +184,7 @@ class LoadReportTest {
     void shouldBearANegativeSampleInARoundThatTakesNoTime() {
         worker.kind = SandboxKind.PROCESS;
         worker.commandStart(2);
+        meter.onSandboxCpu(2, MS, 0, true);
         idleRounds(2);
 
         meter.onSandboxCpu(2, -MS, 0, true);
