@@ -1,7 +1,6 @@
 package io.berth.proof.drill;
 
 import io.berth.ops.Await;
-import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.cluster.Signal;
 import io.berth.proof.harness.Drill;
@@ -11,10 +10,15 @@ import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.LoadShape;
 import io.berth.proof.harness.SandboxCount;
+import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.SandboxKind;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Workers end or stand still, with runs inside. */
 public final class WorkerDrills {
@@ -59,7 +63,7 @@ public final class WorkerDrills {
                 "worker-kill",
                 "SIGKILL of a worker with runs inside: nothing new there within 3 s, LOST told"
                         + " within 6 s, its slots counted while they could run; back, it serves",
-                ctx -> loss(ctx, List.of(ctx.cluster().worker(1)), timeout, false));
+                ctx -> loss(ctx, 1, timeout, false));
     }
 
     /** All workers of one of three zones, started again while their slots are counted. */
@@ -69,21 +73,56 @@ public final class WorkerDrills {
                 "SIGKILL of both workers of one of three zones: nothing new there within 3 s, LOST"
                         + " told within 6 s, the other zones serve; back, the zone serves",
                 ctx -> {
-                    final LocalCluster cluster = ctx.start(ctx.newCluster().workers(2 * ZONES));
-                    loss(
-                            ctx,
-                            List.of(cluster.worker(1), cluster.worker(1 + ZONES)),
-                            Duration.ofSeconds(20),
-                            true);
+                    ctx.start(ctx.newCluster().workers(2 * ZONES));
+                    loss(ctx, 2, Duration.ofSeconds(20), true);
                 });
+    }
+
+    /**
+     * Waits until the function is at its limit. Load decides where its sandboxes are, so the
+     * victims are chosen only then.
+     *
+     * @return the worker that holds the most of its slots, or both workers of such a zone.
+     */
+    private static List<LocalProcess> busiest(
+            final DrillContext ctx, final String function, final int count) {
+        final List<String> holders = new ArrayList<>();
+        ctx.await(
+                function + " to be at its limit",
+                () -> {
+                    holders.clear();
+                    ctx.operator().listInvocations().stream()
+                            .filter(
+                                    call ->
+                                            call.function().equals(function)
+                                                    && call.state() == InvocationState.PLACED)
+                            .forEach(call -> holders.add(call.worker()));
+                    return holders.size() >= slots(ctx);
+                });
+        final int groups = ctx.cluster().workers().size() / count;
+        return IntStream.range(0, groups)
+                .mapToObj(
+                        first ->
+                                IntStream.range(0, count)
+                                        .mapToObj(i -> ctx.cluster().worker(first + i * groups))
+                                        .toList())
+                .max(
+                        Comparator.comparingInt(
+                                group ->
+                                        group.stream()
+                                                .mapToInt(
+                                                        worker ->
+                                                                Collections.frequency(
+                                                                        holders, worker.name()))
+                                                .sum()))
+                .orElseThrow();
     }
 
     private static void loss(
             final DrillContext ctx,
-            final List<LocalProcess> victims,
+            final int workersOfZone,
             final Duration timeout,
             final boolean isRestartedAtOnce) {
-        final StruckWorkers struck = new StruckWorkers(ctx, victims);
         final String function = ctx.name() + "-limited";
         ctx.createFunction(ctx.name() + "-once", LONG);
         ctx.createFunction(ctx.name() + "-safe", LONG);
@@ -96,8 +135,8 @@ public final class WorkerDrills {
         // Long enough that what runs there is still running when it is struck.
         final DrillLoad limited =
                 atLimit(ctx, function, Math.min(MOST_RUN_MS, timeout.toMillis() * 4 / 5));
-        // First: among many starts on a small machine one may time out, and go to another zone.
-        struck.awaitRunning(function, slots(ctx));
+        final List<LocalProcess> victims = busiest(ctx, function, workersOfZone);
+        final StruckWorkers struck = new StruckWorkers(ctx, victims);
         final DrillLoad once = ctx.load(half);
         final DrillLoad safe = ctx.load(half.withFunction(ctx.name() + "-safe").withSafeToRepeat());
         once.awaitMoreEnds(3 * halfRate(ctx));
@@ -124,8 +163,10 @@ public final class WorkerDrills {
             heldMs = Harness.msSince(goneNs);
             ctx.measured("slotsFreeMs", Harness.msSince(strikeNs));
         }
+        // On one saturated host, the workers that are busy already have the most CPU available.
+        List.of(once, safe).forEach(DrillLoad::stop);
         struck.checkServe();
-        List.of(once, safe, limited).forEach(DrillLoad::stop);
+        limited.stop();
         checkHeld(ctx, struck.lost(limited).size(), heldMs, timeout, isRestartedAtOnce);
         struck.checkTold(strikeNs, List.of(once, limited));
         struck.checkRanOrLost(List.of(once, limited));
@@ -188,11 +229,11 @@ public final class WorkerDrills {
     /** Half of its runs are of a Java function, which goes on where it stood. */
     private static void stall(
             final DrillContext ctx, final List<Duration> stalls, final boolean isPastGrace) {
-        final LocalProcess victim = ctx.cluster().worker(1);
-        final StruckWorkers struck = new StruckWorkers(ctx, List.of(victim));
+
         final String function = ctx.name() + "-limited";
         ctx.createFunction(ctx.name() + "-once", LONG);
-        createHandler(ctx, victim.directory().resolve("drill-handler.jar"), function);
+        createHandler(
+                ctx, ctx.cluster().worker(1).directory().resolve("drill-handler.jar"), function);
         final int rate = halfRate(ctx);
         final DrillLoad once =
                 ctx.load(
@@ -200,6 +241,8 @@ public final class WorkerDrills {
                                 .withRate(rate)
                                 .withRunTime(Duration.ofMillis(200)));
         final DrillLoad held = atLimit(ctx, function, 1_600);
+        final LocalProcess victim = busiest(ctx, function, 1).get(0);
+        final StruckWorkers struck = new StruckWorkers(ctx, List.of(victim));
         once.awaitMoreEnds(3 * rate);
         final SandboxCount sandboxes = SandboxCount.of(ctx.cluster());
         long strikeNs = 0;
