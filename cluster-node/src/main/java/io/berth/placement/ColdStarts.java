@@ -105,6 +105,9 @@ final class ColdStarts {
 
     /** Where no worker has room, nothing is evicted for a start that could not get CPU anyway. */
     private boolean waitsForCpu(final int function, final int worker) {
+        if (worker != NONE && core.cpuGate.pacesStart(function, worker)) {
+            return true;
+        }
         if (core.loads.share(function) == 0) {
             return false;
         }

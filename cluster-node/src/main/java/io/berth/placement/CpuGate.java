@@ -27,6 +27,9 @@ final class CpuGate {
     /** The same for taking a booking away. The gap to the other two prevents oscillation. */
     private static final int SHRINK_LOAD = 3_000;
 
+    /** With fewer millicores available, the worker's own threads lack CPU, too. */
+    private static final int STARVED_CPU = ONE / 2;
+
     /** Calls of this length share the CPUs rather than queue behind each other. */
     private static final long LONG_CALL_NS = 500_000_000L;
 
@@ -75,6 +78,21 @@ final class CpuGate {
         final boolean fillsWorker =
                 here >= Math.max(ONE, state.workers.get(worker, WorkerTable.AVAILABLE_CPU));
         return (fillsWorker || hasFairShare(function, 1)) && holdsQueue(function, worker);
+    }
+
+    /**
+     * Whether the function waits for its running start instead of getting another on this worker,
+     * its best, whatever its share. On a starved worker calls hold their slots for longer, which
+     * asks for more sandboxes, whose starts take yet more CPU.
+     */
+    boolean pacesStart(final int function, final int worker) {
+        return core.loads.reports(worker)
+                && state.workers.get(worker, WorkerTable.AVAILABLE_CPU) < STARVED_CPU
+                && !core.loads.hasIdleCpu(worker)
+                && functions.get(function, FunctionTable.STARTING) > 0
+                && core.loads.computesToStart(function)
+                && !isQueueFilling(function)
+                && !hasStalled(function);
     }
 
     /**

@@ -169,12 +169,19 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
      * loaded one that fits (rule 56). A zone that was asked for and found is kept.
      */
     private int byLoad(final int chosen) {
-        int best = chosen;
-        int lowest = core.loads.slowdown(chosen);
-        if (CpuLoad.isFree(lowest)) {
+        if (hasFreeCore(chosen)) {
             return chosen;
         }
-        final long zones = workers.get(chosen, WorkerTable.ZONE) == zone ? askedZones() : ALL_ZONES;
+        // The policy has balanced the zones, so its zone is left only if that has no free core.
+        final int chosenZone = workers.get(chosen, WorkerTable.ZONE);
+        final int near = leastLoaded(chosen, 1L << chosenZone);
+        return chosenZone == zone || hasFreeCore(near) ? near : leastLoaded(near, ALL_ZONES);
+    }
+
+    /** Compares a worker with a sample of those that fit in these zones. */
+    private int leastLoaded(final int soFar, final long zones) {
+        int best = soFar;
+        int lowest = core.loads.slowdown(soFar);
         final int first = nextThatFits(state.random.nextBelow(candidates()), zones);
         int candidate = first;
         for (int i = 0; i < MAX_COMPARED && !CpuLoad.isFree(lowest); i++) {

@@ -198,12 +198,16 @@ final class WorkerLoads {
      */
     void startsChanged(final int function, final int worker, final int by) {
         if (state.level.isAtLeast(3)) {
-            final boolean computes =
-                    functions.get(function, FunctionTable.KIND) != SandboxKind.SYNTHETIC.value();
+
             setStartDemand(
                     worker,
-                    workers.get(worker, WorkerTable.START_DEMAND) + (computes ? by * ONE : 0));
+                    workers.get(worker, WorkerTable.START_DEMAND)
+                            + (computesToStart(function) ? by * ONE : 0));
         }
+    }
+
+    boolean computesToStart(final int function) {
+        return functions.get(function, FunctionTable.KIND) != SandboxKind.SYNTHETIC.value();
     }
 
     private void setStartDemand(final int worker, final long demand) {

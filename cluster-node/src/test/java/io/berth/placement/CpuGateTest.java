@@ -53,6 +53,21 @@ class CpuGateTest {
     }
 
     @Test
+    void shouldGiveAFunctionOneStartAtATimeOnAStarvedWorker() {
+        fleet.report(worker, host -> host.available = 400);
+        final long function = fleet.function("f");
+        for (int i = 0; i < 10; i++) {
+            fleet.invoke(function, 0);
+        }
+        assertEquals(1, fleet.starts().size());
+        assertEquals(RejectReason.NO_CPU, fleet.cause());
+
+        fleet.finishStarts();
+
+        assertEquals(10, fleet.placed().size());
+    }
+
+    @Test
     void shouldScaleAFunctionThatWaitsOrWasNeverMeasured() {
         final long waits = fleet.function("waits");
         fleet.measure(waits, 1, 100);

@@ -10,6 +10,8 @@ import io.berth.placement.state.CellIds;
 import io.berth.placement.state.FunctionTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +166,26 @@ class LoadChoiceTest {
     }
 
     // ---- moving
+
+    @Test
+    void shouldKeepZonesBalancedWhileEachHasAFreeCore() {
+        final List<Cell.Worker> free = new ArrayList<>();
+        for (fleet.zone = 0; fleet.zone < 3; fleet.zone++) {
+            free.add(fleet.worker("free-" + fleet.zone, 8));
+            for (int i = 0; i < 3; i++) {
+                fleet.report(
+                        fleet.worker("crowded-" + fleet.zone + i, 8), host -> host.available = 300);
+            }
+        }
+        final long function = fleet.function("f");
+
+        for (int round = 1; round <= 5; round++) {
+            fleet.call(function, 3, 0);
+            assertEquals(
+                    Collections.nCopies(3, (long) round),
+                    free.stream().map(fleet::startsOn).toList());
+        }
+    }
 
     @Test
     void shouldStartOneSandboxElsewhereForAHotFunctionWithoutMakingItsCallWait() {

@@ -32,6 +32,9 @@ final class LoadedCell {
     private final Set<Long> answeredStarts = new HashSet<>();
     private int nextSlot;
 
+    /** The zone of the workers that are added from now on. */
+    int zone;
+
     /** What a worker reports, in millicores. */
     static final class Host {
         int cores;
@@ -61,7 +64,9 @@ final class LoadedCell {
      * registration clears what was recorded.
      */
     Cell.Worker worker(final String name, final int cores, final int memoryMb) {
-        final Cell.Worker worker = cell.worker(name, 1, memoryMb);
+        final Cell.Worker worker = cell.new Worker(name, 1);
+        worker.zone = zone;
+        worker.hello(cell.newSession(), 1, memoryMb);
         worker.use();
         hosts.put(worker, new Host());
         report(

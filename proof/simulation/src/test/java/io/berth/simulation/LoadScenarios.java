@@ -29,6 +29,7 @@ final class LoadScenarios {
                                     LoadScenarios::blocks),
                             Map.entry("a held function beside idle CPUs", LoadScenarios::idleCpus),
                             Map.entry("a burst after a pause", LoadScenarios::burstAfterPause),
+                            Map.entry("a burst on a starved worker", LoadScenarios::starved),
                             Map.entry("long calls on one core", LoadScenarios::longCalls),
                             Map.entry(
                                     "short deadlines and a short queue",
@@ -150,6 +151,16 @@ final class LoadScenarios {
         scene.stopCalling();
         scene.pass(650 * MS);
         scene.keepBusy(0, FUNCTION, 8, 300 * MS);
+        scene.expectAllRan();
+    }
+
+    private void starved() {
+        begin(false, ROOMY, 1_000);
+        scene.waits(FUNCTION, 100 * MS);
+        scene.worker(0).cpu().loseToOthers(900);
+        scene.pass(1_500 * MS);
+        scene.keepBusy(0, FUNCTION, 8, SECOND);
+        expect(scene.count(LoadEvent.HOLDS) > 0, "no call waits for CPU");
         scene.expectAllRan();
     }
 

@@ -2,6 +2,7 @@ package io.berth.simulation.twin;
 
 import static io.berth.simulation.twin.LoadRules.CORE;
 
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.CheckFailure;
 import io.berth.simulation.LiveLoad;
@@ -41,6 +42,9 @@ final class NaiveGate {
     // ---- the conditions; each method returns the first that is false, or null
 
     private String againstHoldOfStart(final Function function, final Worker worker) {
+        if (isPaced(function, worker)) {
+            return null;
+        }
         final long here =
                 function.boxes.stream().filter(box -> box.worker == worker).count()
                         * function.share;
@@ -92,9 +96,7 @@ final class NaiveGate {
                 || slots == 0) {
             return "condition 3, the length of calls and wait";
         }
-        if (LoadRules.isFilling(queued, function.settings.maxQueued())
-                || LoadRules.isFilling(
-                        cell.queued(function.tenant) - arriving, function.tenant.maxQueued)) {
+        if (isFilling(function, arriving)) {
             return "condition 4, the queues";
         }
         if (hasStalled(function)) {
@@ -126,6 +128,23 @@ final class NaiveGate {
                         > 1
                 && expectedWaitNs(function, function.queued(), slots) < longestWaitNs(booking) / 2
                 && againstWait(booking, worker, slots, 0) == null;
+    }
+
+    /** On a starved worker, a function has one start at a time. */
+    private boolean isPaced(final Function function, final Worker worker) {
+        return worker.available > 0
+                && worker.available < LoadRules.STARVED_CPU
+                && !LoadRules.hasIdleCpu(worker.idle, worker.available)
+                && starting(function) > 0
+                && function.settings.kind() != SandboxKind.SYNTHETIC
+                && !isFilling(function, 0)
+                && !hasStalled(function);
+    }
+
+    private boolean isFilling(final Function function, final int arriving) {
+        return LoadRules.isFilling(function.queued() - arriving, function.settings.maxQueued())
+                || LoadRules.isFilling(
+                        cell.queued(function.tenant) - arriving, function.tenant.maxQueued);
     }
 
     private boolean isSaturated(final Function function, final Worker worker, final long bound) {

@@ -39,6 +39,14 @@ final class CpuWaitMutants {
                             "gets a start though",
                             judged("a burst after a pause")),
                     ofHeart(
+                            "starts several sandboxes on a starved worker",
+                            "57",
+                            "CpuGate",
+                            "< STARVED_CPU",
+                            "< 0",
+                            "gets a start though",
+                            judged("a burst on a starved worker")),
+                    ofHeart(
                             "holds a start beside CPUs that are not saturated",
                             "57.1",
                             "CpuGate",

@@ -126,8 +126,8 @@ final class LoadMutants {
                             "starts where the policy says whatever the load",
                             "56",
                             "WorkerChoice",
-                            "if (CpuLoad.isFree(lowest)) { return chosen; }",
-                            "if (lowest > 0) { return chosen; }",
+                            "if (hasFreeCore(chosen)) { return chosen; }",
+                            "if (chosen >= 0) { return chosen; }",
                             "start on a loaded worker",
                             judged("a slow worker beside a fast one")),
                     ofHeart(
