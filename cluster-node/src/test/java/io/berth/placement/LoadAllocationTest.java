@@ -130,7 +130,7 @@ class LoadAllocationTest {
         load.clear();
         load.cores = 1_000;
         load.availableCpu = available;
-        // Each report changes the share a little, so that running calls are charged anew.
+        // Each report changes the share a little, so that running calls are charged again.
         load.add(function, 1, 10 * Cell.MS - available * 100L, 10 * Cell.MS);
         machine.receive(cell.nowNs, pulse);
     }

@@ -62,7 +62,7 @@ final class FairGroups {
             function.parent.seats.add(this);
         }
 
-        /** The guest's own cgroup belongs into this directory. */
+        /** The guest's own cgroup belongs in this directory. */
         Path directory() {
             return function.directory;
         }
@@ -92,7 +92,7 @@ final class FairGroups {
         return seat(lastTenant == null || lastTenant.seats.isEmpty() ? null : lastTenant, null);
     }
 
-    /** Turns a reserved seat into this guest's, unless the guest belongs into other groups. */
+    /** Turns a reserved seat into this guest's, unless the guest belongs in other groups. */
     synchronized boolean claim(final Seat seat, final GuestSpec spec) throws IOException {
         final Group reserved = seat.function.parent;
         final Group tenant = root.children.get(spec.tenant());

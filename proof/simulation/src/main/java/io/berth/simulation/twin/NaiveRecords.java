@@ -111,7 +111,7 @@ final class NaiveRecords {
         /** When a run or start last ended during that wait. */
         long progressNs;
 
-        /** When the real one must have decided anew to hold its queue; 0 if it is not held. */
+        /** When the real one must have decided again to hold its queue; 0 if it is not held. */
         long heldUntilNs;
 
         /** The beginning of the last wait whose way out was counted. */

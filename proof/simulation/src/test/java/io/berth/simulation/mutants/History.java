@@ -24,7 +24,7 @@ record History(String scenario, long seed, int entries, boolean asksTwin) {
         return new History(name, 7, 0, false);
     }
 
-    /** A directed history in which the naive twin is asked beside the checkers. */
+    /** A directed history that the reference model judges as well as the checkers. */
     static History judged(final String name) {
         return scenario(name).withTwin();
     }
