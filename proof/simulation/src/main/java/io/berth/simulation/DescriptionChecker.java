@@ -65,10 +65,20 @@ final class DescriptionChecker {
     private void checkProvisioned(
             final FunctionDescription shown, final KnownLimits.Function function, final Step step) {
         final int n = function.provisioned();
+        final long before = fleet.allocated(step.before(), function);
+        final long after = fleet.allocated(step.after(), function);
+        // A deadline may take sandboxes before the page is written, which starts then replace.
+        final long starts =
+                step.outputs().stream()
+                        .filter(
+                                output ->
+                                        output.name().equals("startSandbox")
+                                                && output.number("functionId") == function.id)
+                        .count();
         between(
                 shown.provisionedAllocated(),
-                Math.min(n, fleet.allocated(step.before(), function)),
-                Math.min(n, fleet.allocated(step.after(), function)),
+                Math.min(n, Math.min(before, after - starts)),
+                Math.min(n, Math.max(before, after)),
                 shown);
         between(
                 shown.provisionedAvailable(),

@@ -181,6 +181,18 @@ final class OrderChecker {
                 && state.tenants().values().stream().anyMatch(LiveTenant::backlogged);
     }
 
+    /**
+     * The same held within the entry: the tenant has paid all of its deficit, and waits for room.
+     */
+    private static boolean hasUsedItsRound(final String tenant, final Step step) {
+        final LiveTenant before = step.before().tenants().get(tenant);
+        final LiveTenant after = step.after().tenants().get(tenant);
+        return before != null
+                && after != null
+                && after.backlogged()
+                && after.servedMb() - before.servedMb() >= Math.max(1, before.deficitMb());
+    }
+
     private boolean couldHaveRun(
             final KnownLimits.Function rival,
             final KnownLimits.Function served,
@@ -190,7 +202,8 @@ final class OrderChecker {
                 || step.after().load().waits().containsKey(rival.id)
                 || !hasIdleThroughout(rival, step)
                 || leavesRoom(tenant, step.before())
-                || leavesRoom(tenant, step.after())) {
+                || leavesRoom(tenant, step.after())
+                || hasUsedItsRound(tenant, step)) {
             return false;
         }
         if (rival.isReserved()) {

@@ -185,6 +185,17 @@ class SimulationTest {
         assertTrue(new Simulation(settings).run().entries() >= entries, what);
     }
 
+    @ParameterizedTest(name = "{2}")
+    @CsvSource({
+        "225, 1100, a page is written between a loss of provisioned sandboxes and a start",
+        "645, 1700, a tenant uses up its round and gets the next within one entry"
+    })
+    void shouldAcceptWhatHoldsOnlyWithinAnEntry(
+            final long seed, final int entries, final String what) {
+        final SimulationSettings settings = SimulationSettings.withSeed(seed).withEntries(entries);
+        assertTrue(new Simulation(settings).run().entries() >= entries, what);
+    }
+
     @Test
     void shouldDoTheSameAgainWithTheSameSeed() {
         final SimulationSettings settings = SimulationSettings.withSeed(42).withEntries(1_500);
