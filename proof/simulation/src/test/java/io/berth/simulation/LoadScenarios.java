@@ -284,6 +284,10 @@ final class LoadScenarios {
         scene.stopCalling();
         scene.worker(0).cpu().loseToOthers(600);
         scene.pass(1_500 * MS);
+        // These calls make the sandbox beside the free core the more valuable one.
+        scene.keepBusy(0, OTHER, 1, SECOND);
+        scene.stopCalling();
+        scene.pass(100 * MS);
         scene.call(0, FUNCTION);
         scene.expectAllRan();
     }

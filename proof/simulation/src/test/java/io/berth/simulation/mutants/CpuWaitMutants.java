@@ -195,7 +195,7 @@ final class CpuWaitMutants {
                             "functions.get(function, FunctionTable.STARTING) +",
                             "",
                             "another start is under way",
-                            besideTwin(69)),
+                            besideTwin(67)),
                     ofHeart(
                             "keeps surplus bookings",
                             "58",

@@ -134,8 +134,8 @@ final class LoadMutants {
                             "ignores the speed of workers",
                             "56",
                             "WorkerLoads",
-                            "if (speed == 0 ||",
-                            "if (speed >= 0 ||",
+                            "if (!CpuLoad.isSlow(speed, state.cpu.meanSpeed())) {",
+                            "if (speed >= 0) {",
                             "start on a loaded worker",
                             judged("a slow worker beside a fast one")),
                     ofHeart(

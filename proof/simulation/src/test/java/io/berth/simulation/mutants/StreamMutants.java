@@ -31,7 +31,7 @@ final class StreamMutants {
                             "ClientSessions",
                             "if (clients.get(client, ClientTable.SESSION_ID) != sessionId) {",
                             "if (clients.get(client, ClientTable.SESSION_ID) == NO_SESSION) {",
-                            "more starts in flight than invocations waiting",
+                            "a start for which no call waits",
                             scenario("messages of a former session").withTwin()),
                     ofHeart(
                             "forgets an unconfirmed command",

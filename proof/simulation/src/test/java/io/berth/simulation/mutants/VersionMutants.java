@@ -43,7 +43,7 @@ final class VersionMutants {
                         "|| functions.sharesLimit(function) || ofTenant",
                         "|| ofTenant",
                         "waits though",
-                        random(145, 2_000)),
+                        random(148, 2_000)),
                 ofHeart(
                         "versions: one is deleted under its alias",
                         "versions",
