@@ -198,11 +198,13 @@ final class StruckWorkers {
         // A worker's first process starts late. By then others may hold a whole load under
         // bookings.
         while (served == 0 && loads.size() < MOST_LOADS) {
+            // Without a zone, load could keep all calls on the other workers of a busy host.
             final DrillLoad load =
-                    ctx.load(
+                    ctx.loadInZone(
                             ctx.shape(function)
                                     .withRate(40 * ctx.settings().perSandbox())
-                                    .withRunTime(Duration.ofMillis(500)));
+                                    .withRunTime(Duration.ofMillis(500)),
+                            infos().get(0).zone());
             loads.add(load);
             load.awaitMoreEnds(60);
             ctx.await("their sandboxes to start", () -> areActive(info -> info.starting() == 0));

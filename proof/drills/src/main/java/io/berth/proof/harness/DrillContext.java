@@ -1,6 +1,7 @@
 package io.berth.proof.harness;
 
 import io.berth.client.FunctionSettings;
+import io.berth.client.protocol.InvokeRequest;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
 import io.berth.history.HistoryReport;
@@ -126,20 +127,30 @@ public final class DrillContext extends Harness {
 
     /** Starts a steady load; the drill stops it, at the latest when it ends. */
     public DrillLoad load(final LoadShape shape) {
+        return loadInZone(shape, InvokeRequest.ANY_ZONE);
+    }
+
+    /** The same with calls that ask for a zone. */
+    public DrillLoad loadInZone(final LoadShape shape, final int zone) {
         return load(
-                shape, OpenEndedRate.steady(shape.ratePerSecond(), 1, shape.runTime().toNanos()));
+                shape,
+                OpenEndedRate.steady(shape.ratePerSecond(), 1, shape.runTime().toNanos()),
+                zone);
     }
 
     /** Makes a number of calls at once, a while after its client is connected, and no more. */
     public DrillLoad batch(final LoadShape shape, final int count, final Duration delay) {
         return load(
-                shape, OpenEndedRate.batch(count, 1, shape.runTime().toNanos(), delay.toNanos()));
+                shape,
+                OpenEndedRate.batch(count, 1, shape.runTime().toNanos(), delay.toNanos()),
+                InvokeRequest.ANY_ZONE);
     }
 
-    private DrillLoad load(final LoadShape shape, final LoadSchedule schedule) {
+    private DrillLoad load(final LoadShape shape, final LoadSchedule schedule, final int zone) {
         final ClientLoadTarget target =
                 connect(shape.deadline(), shape.tenant(), List.of(shape.function()));
         target.safeToRepeat(shape.safeToRepeat());
+        target.preferZone(zone);
         if (settings.transfers()) {
             target.withTransfers();
         }

@@ -34,6 +34,7 @@ public final class ClientLoadTarget implements LoadTarget {
     private Consumer<LoadCall> listener;
     private boolean safeToRepeat;
     private boolean mayBook = true;
+    private int zone = InvokeRequest.ANY_ZONE;
     private boolean hasTransfers;
     private int payloadBytes = Long.BYTES;
     private final ArrayDeque<SyntheticCall> ended = new ArrayDeque<>();
@@ -147,6 +148,7 @@ public final class ClientLoadTarget implements LoadTarget {
                 .deadlineNs(deadlineNs)
                 .safeToRepeat(safeToRepeat)
                 .mayBook(mayBook)
+                .zone(zone)
                 .wantsStream(call.streamed != null)
                 .intendedStartNs(intendedStartNs);
         recorder.asked(call, request, client.clientId());
@@ -227,5 +229,10 @@ public final class ClientLoadTarget implements LoadTarget {
     public void close() {
         client.close();
         history.close();
+    }
+
+    /** Its calls ask for this zone from now on. */
+    public void preferZone(final int preferred) {
+        zone = preferred;
     }
 }
