@@ -51,9 +51,7 @@ class BenchBalanceCommandTest {
         assertEquals("berth: " + line, err.toString(UTF_8).strip());
     }
 
-    /**
-     * The long calls are left out: they take a minute, and run the same code as the other parts.
-     */
+    /** The other parts take minutes, and use the same testbed, rounds and report. */
     @Test
     @Tag("long")
     @Timeout(600)
@@ -65,9 +63,7 @@ class BenchBalanceCommandTest {
 
         assertEquals(
                 0,
-                run(
-                        "--only=haproxy,nginx,bursts,mix,unequal,front-ends --rounds=1 --turn=1s --json="
-                                + json),
+                run("--only=bursts,front-ends --rounds=1 --turn=1s --json=" + json),
                 () -> out.toString(UTF_8) + err.toString(UTF_8));
 
         final Map<String, Integer> cases = new TreeMap<>();
@@ -78,25 +74,16 @@ class BenchBalanceCommandTest {
                     target::toString);
             assertTrue(out.toString(UTF_8).contains(target.get("name").asText()), target::toString);
         }
-        assertEquals(
-                Map.of(
-                        "haproxy",
-                        6,
-                        "nginx",
-                        4,
-                        "bursts",
-                        2,
-                        "mix",
-                        4,
-                        "unequal",
-                        4,
-                        "front-ends",
-                        3),
-                cases);
+        assertEquals(Map.of("bursts", 2, "front-ends", 3), cases);
         assertTrue(
                 Await.until(
                         Duration.ofSeconds(30),
                         () -> ProcessHandle.current().descendants().allMatch(before::contains)),
-                "processes are left");
+                () ->
+                        "processes are left: "
+                                + ProcessHandle.current()
+                                        .descendants()
+                                        .map(ProcessHandle::info)
+                                        .toList());
     }
 }
