@@ -3,11 +3,12 @@ import json
 import os
 import urllib.request
 import uuid
+from typing import Any
 
 SANDBOX = uuid.uuid4().hex
 
 
-def handler(event, context):
+def handler(event: dict[str, int], context: Any) -> dict[str, Any]:
     sum(i * i for i in range(100_000))
     depth = event.get("depth", 0)
     if depth == 0:
