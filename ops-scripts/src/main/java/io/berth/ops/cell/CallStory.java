@@ -320,7 +320,7 @@ public final class CallStory {
                         : "policy hybrid takes the zone asked for or with fewest of the function;"
                                 + " of those it draws there, it prefers few of the function, then the "
                                 + (start.highLoad() ? "emptiest" : "fullest");
-        return "started %s%s; %s; it had %s MB free and %s of the function, its zone %s"
+        return "started %s%s; %s; it had %s MB free and %s of the function's sandboxes, of %s in its zone"
                 .formatted(
                         why,
                         start.startNs() < 0 ? "" : ", in " + duration(start.startNs()),
@@ -364,7 +364,7 @@ public final class CallStory {
             case NO_CAPACITY, FAIR_SHARE ->
                     "more workers, or less memory for the function: see 'berth workers list'";
             case NO_CPU ->
-                    "more workers, or more CPUs for them: 'berth workers list' shows their load";
+                    "more workers or CPUs, or fewer other programs on their hosts: 'berth workers list' shows their load";
             case NO_START_SLOT ->
                     "provisioned sandboxes, or more workers: see 'berth functions set --help'";
             case NO_LABELLED_WORKER -> "a worker with these labels in berth.worker.labels";

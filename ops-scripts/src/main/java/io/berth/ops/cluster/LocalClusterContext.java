@@ -31,9 +31,8 @@ public final class LocalClusterContext {
 
     /**
      * The optimising compiler at a fraction of its usual CPU time: it inlines less, hardly
-     * optimises loops, and waits longer for a method to become hot. The C1 compiler comes
-     * sooner, since a function with few calls a second would otherwise run on interpreted code for
-     * long.
+     * optimises loops, and waits longer for a method to become hot. The C1 compiler comes sooner,
+     * since a function with few calls a second would otherwise run on interpreted code for long.
      */
     private static final List<String> THRIFTY_COMPILER =
             List.of(

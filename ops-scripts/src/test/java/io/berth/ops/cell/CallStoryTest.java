@@ -172,7 +172,7 @@ class CallStoryTest {
                 "w1 (zone 1) was less loaded than the worker of the preferred sandbox, which had no free core; its load with this call was 1.50 (demand 3, available cores 2)",
                 story.get("why this worker"));
         assertEquals(
-                "started in the background, to move the function off an overloaded or slow worker, in 1 s; of 3 workers the policy chose one without a free core, so load decided for this one; suspect and faulty workers were avoided; it had 512 MB free and 0 of the function, its zone 0",
+                "started in the background, to move the function off an overloaded or slow worker, in 1 s; of 3 workers the policy chose one without a free core, so load decided for this one; suspect and faulty workers were avoided; it had 512 MB free and 0 of the function's sandboxes, of 0 in its zone",
                 story.get("its sandbox"));
         assertTrue(
                 story.get("later calls").endsWith("waited for CPU during 4 s of this one"),
