@@ -498,6 +498,10 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         processes().forEach(process -> IoUtil.delete(process.directory().toFile(), true));
         IoUtil.delete(directory.resolve("keys").toFile(), true);
         IoUtil.delete(directory.resolve("history").toFile(), true);
+        if (temporary) {
+            // Drills and benchmarks also write their functions' code there.
+            IoUtil.delete(directory.toFile(), true);
+        }
         try {
             ClusterDescription.remove(directory);
             Files.deleteIfExists(directory);
