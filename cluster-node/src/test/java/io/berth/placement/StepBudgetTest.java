@@ -293,12 +293,12 @@ class StepBudgetTest {
     }
 
     @Test
-    void shouldChargeOnlyTheOldestCallsAnewForANewShare() {
+    void shouldRechargeOnlyTheOldestCallsForANewShare() {
         makeBusy();
         begin();
         report(worker, 1_000, function);
         checkEntry();
-        assertEquals(64 * 952, cell.machine.core.loads.demand(CellIds.index(worker.id)));
+        assertEquals(64 * 975, cell.machine.core.loads.demand(CellIds.index(worker.id)));
     }
 
     @Test
