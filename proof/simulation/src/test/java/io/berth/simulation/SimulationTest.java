@@ -176,7 +176,8 @@ class SimulationTest {
     @ParameterizedTest(name = "{2}")
     @CsvSource({
         "1594, 1500, a booking is revoked while its worker is away and its sandbox then retires",
-        "2149, 400, a recalled booking is refused by a worker that does not know its sandbox"
+        "2149, 400, a recalled booking is refused by a worker that does not know its sandbox",
+        "2863, 900, a client's only booking is passed over while others are recalled"
     })
     void shouldBeFollowedByTheTwinWhereWorkersHaveCpus(
             final long seed, final int entries, final String what) {

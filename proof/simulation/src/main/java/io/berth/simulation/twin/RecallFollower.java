@@ -184,7 +184,9 @@ final class RecallFollower {
             return;
         }
         final Invocation waiting = waited.iterator().next();
-        if (waiting.placed || waiting.function != booking.function) {
+        if (waiting.placed
+                || waiting.function != booking.function
+                || cell.open.values().stream().anyMatch(one -> one != booking && one.isRecalled)) {
             return;
         }
         for (final Invocation one : cell.open.values()) {
@@ -193,9 +195,6 @@ final class RecallFollower {
                             && one.function == booking.function
                             && isOpen(one)
                             && one.token < booking.token;
-            if (one != booking && one.isRecalled) {
-                return;
-            }
             if (isOlder && leastShare(waiting) == 0 && !isSameClient(one, waiting)) {
                 throw new CheckFailure("an older booking is " + one.token + ": " + command);
             }
