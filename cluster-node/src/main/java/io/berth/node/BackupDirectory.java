@@ -2,10 +2,10 @@ package io.berth.node;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
+import io.berth.storage.DurableFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,11 +74,8 @@ final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
             throw new EOFException("it was cut off");
         }
         final BackupManifest manifest = BackupManifest.read(directory);
-        for (final Path path : made) {
-            try (FileChannel channel = FileChannel.open(path)) {
-                channel.force(true);
-            }
-        }
+        DurableFiles.syncTree(directory);
+        DurableFiles.syncName(directory);
         made.clear();
         return manifest;
     }

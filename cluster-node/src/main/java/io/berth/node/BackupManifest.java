@@ -1,6 +1,7 @@
 package io.berth.node;
 
 import io.berth.control.Fields;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,7 +22,8 @@ public record BackupManifest(String cluster, int node, int cellEpoch, long bytes
 
     /** Makes a directory that has all the rest a backup. */
     public void write(final Path directory) throws IOException {
-        Files.write(directory.resolve(FILE), toBytes());
+        DurableFiles.syncTree(directory);
+        DurableFiles.write(directory.resolve(FILE), toBytes());
     }
 
     byte[] toBytes() {

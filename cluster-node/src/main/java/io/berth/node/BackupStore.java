@@ -1,10 +1,10 @@
 package io.berth.node;
 
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -73,7 +73,7 @@ final class BackupStore {
             content.writeTo(directory);
             directory.complete();
         }
-        Files.move(partial, pathOf(time), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(partial, pathOf(time));
         for (int i = 0; i <= others.size() - settings.keep(); i++) {
             // Under that name, half of one is not taken for a backup.
             Files.move(pathOf(others.get(i)), partial);

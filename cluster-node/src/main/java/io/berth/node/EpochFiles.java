@@ -1,10 +1,11 @@
 package io.berth.node;
 
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.List;
 
 /**
  * Cell epochs beside the log (rule 2), in files of the node's directory that no backup holds and no
@@ -69,9 +70,6 @@ public final class EpochFiles {
     }
 
     private static void write(final Path file, final int epoch) throws IOException {
-        final Path whole = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(whole, epoch + "\n", StandardCharsets.US_ASCII);
-        Files.move(
-                whole, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.write(file, List.of(Integer.toString(epoch)));
     }
 }

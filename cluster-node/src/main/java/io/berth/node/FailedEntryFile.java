@@ -1,12 +1,13 @@
 package io.berth.node;
 
 import io.berth.cluster.FailedEntry;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
@@ -35,16 +36,10 @@ public final class FailedEntryFile {
         properties.setProperty("digest.before", Long.toHexString(failed.digestBefore()));
         properties.setProperty("entry", failed.entry());
         properties.setProperty("failure", failed.failure());
-        final Path written = file.resolveSibling(NAME + ".new");
         try {
-            try (Writer writer = Files.newBufferedWriter(written)) {
-                properties.store(writer, "The entry of the log at which this node stopped last");
-            }
-            Files.move(
-                    written,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            final Writer text = new StringWriter();
+            properties.store(text, "The entry of the log at which this node stopped last");
+            DurableFiles.write(file, text.toString().lines().toList());
         } catch (final IOException e) {
             log.accept("cannot write " + file + ": " + e.getMessage());
         }

@@ -3,6 +3,7 @@ package io.berth.node;
 import io.berth.cluster.AccessView;
 import io.berth.schemas.protocol.KeyPageDecoder;
 import io.berth.schemas.protocol.KeyRole;
+import io.berth.storage.DurableFiles;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;
@@ -12,7 +13,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -104,8 +104,7 @@ public final class NodeAccess {
         current.countDown();
         final ByteArrayOutputStream pages = new ByteArrayOutputStream();
         KeyPages.of(list).forEach(pages::writeBytes);
-        final Path written = Files.write(nodeDir.resolve(KNOWN_FILE + ".new"), pages.toByteArray());
-        Files.move(written, nodeDir.resolve(KNOWN_FILE), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.write(nodeDir.resolve(KNOWN_FILE), pages.toByteArray());
     }
 
     /** Whether it goes by the log within this time, and not by what it knew before its start. */

@@ -2,6 +2,7 @@ package io.berth.code;
 
 import io.berth.control.ControlException;
 import io.berth.control.Sha256;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -9,7 +10,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
@@ -334,7 +334,7 @@ public final class CodeStore {
                     directory,
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rwx------")));
-            FileTrees.sync(directory.getParent());
+            DurableFiles.syncName(directory);
         }
         final long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         Files.createFile(partial(id));
@@ -369,11 +369,10 @@ public final class CodeStore {
             if (!Sha256.of(partial).equals(key.digest())) {
                 throw new IOException("what has arrived has another digest: did the file change?");
             }
-            FileTrees.sync(partial);
+            DurableFiles.sync(partial); // here, so that the lock is not held for long
             synchronized (this) {
                 final Path file = directory.resolve(key.fileName());
-                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-                FileTrees.sync(directory);
+                DurableFiles.rename(partial, file);
                 files().put(key.fileName(), new Stored(file));
             }
         } finally {

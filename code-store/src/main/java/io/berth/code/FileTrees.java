@@ -1,7 +1,6 @@
 package io.berth.code;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -54,12 +53,5 @@ public final class FileTrees {
             return "File exists";
         }
         return refusal.getReason() == null ? refusal.toString() : refusal.getReason();
-    }
-
-    /** Brings a file, or the names in a directory, to the disk. */
-    static void sync(final Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.berth.wire;
 
 import io.berth.config.TextFile;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -120,7 +121,8 @@ public final class Identity {
                             "# Keep this file secret. Its public key: " + publicKey,
                             KeyText.format(KeyText.PRIVATE, pair)),
                     StandardOpenOption.SYNC);
-            Files.move(written, file);
+            // A plain move refuses to replace a key that another process has just created.
+            DurableFiles.syncName(Files.move(written, file));
         } finally {
             Files.deleteIfExists(written);
         }

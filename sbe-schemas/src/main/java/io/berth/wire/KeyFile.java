@@ -1,6 +1,7 @@
 package io.berth.wire;
 
 import io.berth.config.TextFile;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -177,7 +178,7 @@ public final class KeyFile {
                         PosixFilePermissions.asFileAttribute(
                                 PosixFilePermissions.fromString("rw-------")));
             }
-            Files.write(path, lines);
+            DurableFiles.write(path, lines);
         } catch (final IOException ex) {
             throw notWritten(path, ex);
         }

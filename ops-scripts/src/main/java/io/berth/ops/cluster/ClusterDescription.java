@@ -1,13 +1,13 @@
 package io.berth.ops.cluster;
 
 import io.berth.ops.UserError;
+import io.berth.storage.DurableFiles;
 import io.berth.transport.FreePorts;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -150,12 +150,9 @@ record ClusterDescription(
         properties.setProperty("worker.ports", join(workerPorts));
         properties.setProperty("node.hosts", String.join(",", nodeHosts));
         properties.setProperty("worker.hosts", String.join(",", workerHosts));
-        // Whole or not at all: other commands may read it meanwhile.
-        final Path written = directory.resolve(FILE + ".new");
-        try (OutputStream out = Files.newOutputStream(written)) {
-            properties.store(out, "A local Berth cluster; written by 'berth cluster start'");
-        }
-        Files.move(written, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        final ByteArrayOutputStream text = new ByteArrayOutputStream();
+        properties.store(text, "A local Berth cluster; written by 'berth cluster start'");
+        DurableFiles.write(directory.resolve(FILE), text.toByteArray());
     }
 
     /** Every address of every node, as {@code berth.cluster.members} wants it. */

@@ -1,5 +1,6 @@
 package io.berth.ops.cluster;
 
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -35,8 +36,8 @@ public final class PropertiesFile {
 
     /** Makes a file anew. */
     static void write(final Path file, final Map<String, String> properties) throws IOException {
-        Files.createDirectories(file.getParent());
-        Files.write(file, properties.entrySet().stream().map(PropertiesFile::line).toList());
+        DurableFiles.createDirectories(file.getParent());
+        DurableFiles.write(file, properties.entrySet().stream().map(PropertiesFile::line).toList());
     }
 
     /** Has a file say these values, beside all else that it says. */
@@ -54,8 +55,8 @@ public final class PropertiesFile {
             lines.removeIf(line -> left.containsKey(line.strip().split("[=:\\s]", 2)[0]));
         }
         left.entrySet().forEach(entry -> lines.add(line(entry)));
-        Files.createDirectories(file.getParent());
-        Files.write(file, lines);
+        DurableFiles.createDirectories(file.getParent());
+        DurableFiles.write(file, lines);
     }
 
     private static String line(final Map.Entry<String, String> entry) {

@@ -11,8 +11,8 @@ import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,7 +142,7 @@ public final class SkipEntryTool {
             final List<String> lines = new ArrayList<>(TextFile.lines(file, Integer.MAX_VALUE));
             lines.removeIf(line -> line.strip().split("[=:\\s]", 2)[0].equals(SkipProperty.KEY));
             lines.add(SkipProperty.KEY + "=" + SkipProperty.format(skips));
-            Files.write(file, lines);
+            DurableFiles.write(file, lines);
         } catch (final IOException ex) {
             throw new UserError("cannot change " + file + ": " + Errors.reason(ex), ex);
         } catch (final ConfigurationException ex) {

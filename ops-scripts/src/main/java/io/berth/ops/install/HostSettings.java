@@ -5,10 +5,10 @@ import io.berth.config.TextFile;
 import io.berth.ops.UserError;
 import io.berth.ops.cluster.PropertiesFile;
 import io.berth.ops.output.PlainText;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.LinkedHashMap;
@@ -103,7 +103,7 @@ public final class HostSettings {
                     });
             check.accept(draft);
             Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
-            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(draft, target);
         } finally {
             Files.deleteIfExists(draft);
         }

@@ -1,0 +1,141 @@
+package io.berth.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * File operations whose result is on the disk when they return. Content is always synced before it
+ * gets its name, so a power loss leaves either the old file or the whole new one.
+ */
+public final class DurableFiles {
+    private DurableFiles() {}
+
+    /** Writes lines of UTF-8, as {@link #write(Path, byte[])} does. */
+    public static void write(final Path file, final List<String> lines) throws IOException {
+        write(
+                file,
+                lines.stream()
+                        .map(line -> line + '\n')
+                        .collect(Collectors.joining())
+                        .getBytes(UTF_8));
+    }
+
+    /**
+     * Creates or replaces a file. An existing file keeps its owner and permissions, and a symbolic
+     * link to it stays. A file that cannot be replaced, such as a mount of its own or one in a
+     * read-only directory, is overwritten in place.
+     */
+    public static void write(final Path file, final byte[] content) throws IOException {
+        final boolean exists = Files.exists(file);
+        final Path target = exists ? file.toRealPath() : file;
+        if (exists && !Files.isWritable(target)) {
+            throw new AccessDeniedException(file.toString());
+        }
+        final Path draft =
+                target.resolveSibling(
+                        ".%s.%x.new"
+                                .formatted(
+                                        target.getFileName(),
+                                        ThreadLocalRandom.current().nextInt()));
+        try {
+            if (exists && !copyAttributes(target, draft)) {
+                sync(Files.write(target, content));
+                return;
+            }
+            Files.write(draft, content);
+            try {
+                rename(draft, target);
+            } catch (final FileSystemException failure) {
+                if (!exists || !Files.exists(draft)) {
+                    throw failure;
+                }
+                sync(Files.write(target, content));
+            }
+        } finally {
+            if (Files.exists(draft)) {
+                Files.delete(draft);
+            }
+        }
+    }
+
+    /** Returns whether the draft could be created with the owner of the original. */
+    private static boolean copyAttributes(final Path original, final Path draft)
+            throws IOException {
+        if (!Files.isRegularFile(original) || !Files.isWritable(original.getParent())) {
+            return false;
+        }
+        Files.copy(original, draft, StandardCopyOption.COPY_ATTRIBUTES);
+        return Files.getOwner(draft).equals(Files.getOwner(original));
+    }
+
+    /** Syncs a file or a whole directory tree, and then gives it its new name in one step. */
+    public static void rename(final Path from, final Path to) throws IOException {
+        syncTree(from);
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        syncName(to);
+        if (!parent(from).equals(parent(to))) {
+            syncName(from);
+        }
+    }
+
+    /** Deletes a file if it exists. */
+    public static void delete(final Path file) throws IOException {
+        if (Files.deleteIfExists(file)) {
+            syncName(file);
+        }
+    }
+
+    /** Creates a directory and its missing parents. */
+    public static Path createDirectories(final Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            createDirectories(parent(directory));
+            syncName(Files.createDirectories(directory));
+        }
+        return directory;
+    }
+
+    /** Syncs the content of a file, or the names in a directory. */
+    public static void sync(final Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    /** Syncs the directory entry of a file that was created, renamed or deleted. */
+    public static void syncName(final Path path) throws IOException {
+        // A directory that allows writing but not listing cannot be opened.
+        if (Files.isReadable(parent(path))) {
+            sync(parent(path));
+        }
+    }
+
+    /** Syncs a file, or a directory with all its content. Symbolic links are not followed. */
+    public static void syncTree(final Path path) throws IOException {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            try (Stream<Path> children = Files.list(path)) {
+                for (final Path child : children.toList()) {
+                    syncTree(child);
+                }
+            }
+            sync(path);
+        } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+            sync(path);
+        }
+    }
+
+    private static Path parent(final Path path) {
+        return path.toAbsolutePath().getParent();
+    }
+}
