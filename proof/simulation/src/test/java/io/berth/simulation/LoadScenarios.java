@@ -43,6 +43,8 @@ final class LoadScenarios {
                             Map.entry("a move to a full worker", LoadScenarios::movesToFullWorker),
                             Map.entry("bookings that begin to compute", LoadScenarios::surplus),
                             Map.entry("cold functions together", LoadScenarios::coldFunctions),
+                            Map.entry("starts that wait for their code", LoadScenarios::slowCode),
+                            Map.entry("a loaded worker in each zone", LoadScenarios::zones),
                             Map.entry("a faulty worker beside a full one", LoadScenarios::faulty),
                             Map.entry("a suspect worker beside a full one", LoadScenarios::suspect),
                             Map.entry(
@@ -245,6 +247,66 @@ final class LoadScenarios {
         }
         scene.expectAllRan();
         expect(scene.count(LoadEvent.START_SLOT_WAITS) > 0, "no call waits for a start slot");
+    }
+
+    /** The starts use no CPU yet, and will all need it when their code has come. */
+    private void slowCode() {
+        begin(false, ROOMY, 1_000);
+        scene.world.script =
+                new RunScript() {
+                    @Override
+                    Start start(
+                            final SimulationRandom random,
+                            final String worker,
+                            final String function) {
+                        return Start.GOOD;
+                    }
+
+                    @Override
+                    long startUpNs(final SimulationRandom random, final long expectedNs) {
+                        return 1_500 * MS;
+                    }
+
+                    @Override
+                    int startComputing(final SimulationRandom random) {
+                        return 0;
+                    }
+                };
+        for (int i = 0; i < 6; i++) {
+            scene.call(0, FUNCTION);
+        }
+        scene.pass(SECOND);
+        scene.scenario.runsTake(0);
+        expect(scene.sandboxes() == 3, scene.sandboxes() + " starts at once on one core");
+        scene.expectAllRan();
+    }
+
+    /** Workers 0 and 3 are in the first zone, 1 and 4 in the second, 2 and 5 in the third. */
+    private void zones() {
+        begin(false, ROOMY, 8_000, 8_000, 8_000, 8_000, 8_000, 8_000);
+        for (int i = 0; i < 3; i++) {
+            scene.worker(i).cpu().loseToOthers(7_500);
+        }
+        scene.pass(1_500 * MS);
+        for (int function = 0; function < 4; function++) {
+            callThrice("f" + function);
+            for (int i = 3; i < 6; i++) {
+                expect(
+                        scene.worker(i).sandboxes().count() == function + 1,
+                        "a start leaves a zone that has a free core");
+            }
+        }
+        scene.worker(3).cpu().loseToOthers(7_500);
+        scene.pass(1_500 * MS);
+        callThrice("f4");
+    }
+
+    private void callThrice(final String function) {
+        scene.waits(function, 200 * MS);
+        for (int i = 0; i < 3; i++) {
+            scene.call(0, function);
+        }
+        scene.expectAllRan();
     }
 
     private void faulty() {

@@ -56,6 +56,14 @@ final class LoadMutants {
                             "sandboxes for three cores|no call waits for CPU",
                             judged("more callers than CPUs")),
                     ofWorker(
+                            "takes a start that waits for its code for a free one",
+                            "55",
+                            "LoadTracker",
+                            "if (sandbox.hasComputed) {",
+                            "if (true) {",
+                            "starts at once on one core",
+                            judged("starts that wait for their code")),
+                    ofWorker(
                             "answers every caller with its load",
                             "56",
                             "ResultStore",
@@ -130,6 +138,22 @@ final class LoadMutants {
                             "if (chosen >= 0) { return chosen; }",
                             "start on a loaded worker",
                             judged("a slow worker beside a fast one")),
+                    ofHeart(
+                            "leaves the zone of the policy although it has a free core",
+                            "56",
+                            "WorkerChoice",
+                            "leastLoaded(chosen, 1L << chosenZone)",
+                            "chosen",
+                            "leaves a zone that has a free core",
+                            judged("a loaded worker in each zone")),
+                    ofHeart(
+                            "stays in the zone of the policy whatever its load",
+                            "56",
+                            "WorkerChoice",
+                            "leastLoaded(near, ALL_ZONES)",
+                            "near",
+                            "start on a loaded worker",
+                            judged("a loaded worker in each zone")),
                     ofHeart(
                             "ignores the speed of workers",
                             "56",
