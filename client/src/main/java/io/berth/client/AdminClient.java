@@ -487,6 +487,14 @@ public final class AdminClient implements AutoCloseable {
         return new AdminKeys(this, questions);
     }
 
+    /**
+     * Keeps the cluster session open between questions, so that the next one needs no login. Call
+     * it about once a second. It does not wait for the cluster.
+     */
+    public void keepAlive() {
+        questions.keepAlive();
+    }
+
     @Override
     public void close() {
         questions.close();

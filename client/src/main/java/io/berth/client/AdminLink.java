@@ -141,6 +141,16 @@ final class AdminLink implements AutoCloseable {
         return answer;
     }
 
+    void keepAlive() {
+        final long nowNs = clock.nanoTime();
+        // After a longer pause the session may be gone, and the next question opens another.
+        if (nowNs - lastPollNs <= SILENCE_NS && link.isConnected()) {
+            lastPollNs = nowNs;
+            link.poll(nowNs);
+            driver.wakeDriver();
+        }
+    }
+
     private long longestWaitNs() {
         if (link.isSettled()) {
             return SETTLED_WAIT_NS;

@@ -84,6 +84,10 @@ final class AdminQuestions implements AutoCloseable {
         return (T) answer;
     }
 
+    void keepAlive() {
+        link.keepAlive();
+    }
+
     @Override
     public void close() {
         link.close();

@@ -4,6 +4,7 @@ import io.berth.client.transport.KeyFinder;
 import io.berth.config.BackgroundThread;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
+import io.berth.front.access.AccessKey;
 import io.berth.front.access.KeyGate;
 import io.berth.front.access.LoopbackGate;
 import io.berth.front.cell.CellClients;
@@ -23,8 +24,10 @@ import io.berth.metrics.Samples;
 import io.berth.transport.EpollLoop;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** A running front end: its routes, its server and its clients of the cell. */
 public final class FrontEnd implements Monitored, AutoCloseable {
@@ -34,6 +37,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final FrontEndSettings settings;
     private final Consumer<String> log;
     private final CellClients cell;
+    private final ControlPlane control;
     private final HttpServer server;
     private final BackgroundThread care = new BackgroundThread("berth-front-care", 0, this::care);
 
@@ -41,6 +45,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         this.settings = settings;
         this.log = log;
         cell = new CellClients(settings.ingress(), log);
+        control = new ControlPlane(cell);
+        nameTenants();
         final Gate gate =
                 settings.accessKeys() == null
                         ? new LoopbackGate()
@@ -61,7 +67,6 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
         new InvokeRoutes(invoker, streams, settings.calls(), cell::has).addTo(routes);
 
-        final ControlPlane control = new ControlPlane(cell);
         control.addTo(routes);
         new UrlRoutes(control.urls(), invoker, streams, settings.calls()).addTo(routes);
         new PageRoutes(new AnyNode(cell.ingress(), () -> KeyFinder.find(cell.ingress())))
@@ -90,11 +95,27 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private void care() {
         while (!care.pause(CARE_PERIOD_MS)) {
-            cell.rest();
+            // A call of a function URL would wait for a new session otherwise.
+            if (control.urls().isInUse()) {
+                cell.keepAlive();
+            } else {
+                cell.rest();
+            }
             if (settings.accessKeys() != null) {
                 settings.accessKeys().refresh(log);
+                nameTenants();
             }
         }
+    }
+
+    private void nameTenants() {
+        control.urls()
+                .addTenants(
+                        settings.accessKeys() == null
+                                ? Set.of(LoopbackGate.TENANT)
+                                : settings.accessKeys().all().stream()
+                                        .map(AccessKey::tenant)
+                                        .collect(Collectors.toSet()));
     }
 
     @Override

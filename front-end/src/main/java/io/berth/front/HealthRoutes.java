@@ -18,7 +18,7 @@ final class HealthRoutes {
     static void add(final Routes routes, final Monitored process) {
         routes.add("GET", "/live", request -> judge("live", process.whyNotLive())).open();
         routes.add("GET", "/ready", request -> judge("ready", process.whyNotReady())).open();
-        routes.addBlocking("GET", "/metrics", request -> metrics(process)).open();
+        routes.addWithOwnThread("GET", "/metrics", request -> metrics(process)).open();
     }
 
     private static CompletableFuture<Response> judge(final String what, final String whyNot) {

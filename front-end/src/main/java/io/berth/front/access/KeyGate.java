@@ -4,6 +4,7 @@ import io.berth.front.http.Caller;
 import io.berth.front.http.Gate;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
+import io.berth.front.http.Shares;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -30,10 +31,14 @@ public final class KeyGate implements Gate {
     }
 
     @Override
-    public void admit(final Request request) {
-        if (!request.route().isOpen() && byTicket(request) == null) {
-            keyOf(signatureOf(request).keyId());
+    public String admit(final Request request) {
+        if (request.route().isOpen()) {
+            final Signature signature = Signature.parse(request.header("Authorization"));
+            final AccessKey key = signature == null ? null : keys.find(signature.keyId());
+            return key == null ? Shares.NO_TENANT : key.tenant();
         }
+        final Caller ofPage = byTicket(request);
+        return ofPage == null ? keyOf(signatureOf(request).keyId()).tenant() : ofPage.tenant();
     }
 
     @Override

@@ -13,12 +13,15 @@ import java.util.regex.Pattern;
  * its own at loopback.
  */
 public final class LoopbackGate implements Gate {
-    private static final String TENANT = "default";
+    /** The tenant of every request. */
+    public static final String TENANT = "default";
+
     private static final Caller UNSIGNED = new Caller(TENANT, Caller.DEFAULT_REGION, "");
 
-    /** Sandboxes reach their host at a link-local address. */
+    /** Sandboxes reach their host at a link-local address, at fd00::2, or by its name there. */
     private static final String OWN =
-            "(?i)(?:(?:[a-z0-9.-]+\\.)?localhost|(?:127\\.\\d+|169\\.254)\\.\\d+\\.\\d+|\\[::1])(?::\\d+)?";
+            "(?i)(?:(?:[a-z0-9.-]+\\.)?localhost|(?:127\\.\\d+|169\\.254)\\.\\d+\\.\\d+"
+                    + "|host\\.berth\\.internal|\\[(?:fd00::2|::1)])(?::\\d+)?";
 
     private static final Pattern OWN_HOST = Pattern.compile(OWN);
     private static final Pattern LOCAL_ORIGIN = Pattern.compile("https?://" + OWN);
@@ -27,7 +30,7 @@ public final class LoopbackGate implements Gate {
     private volatile String lastOwnHost;
 
     @Override
-    public void admit(final Request request) {
+    public String admit(final Request request) {
         final String host = request.header(HttpHeaderNames.HOST);
         if (host != null && !host.equals(lastOwnHost)) {
             if (!OWN_HOST.matcher(host).matches()) {
@@ -39,6 +42,7 @@ public final class LoopbackGate implements Gate {
         if (origin != null && !LOCAL_ORIGIN.matcher(origin).matches()) {
             throw foreign("Origin", origin);
         }
+        return TENANT;
     }
 
     /** Other pages of this host may use what is open, such as a function's URL, and no more. */

@@ -6,8 +6,11 @@ import io.berth.client.BerthClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.TenantPool;
 import io.berth.wire.NameText;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -26,6 +29,10 @@ public final class CellClients implements AutoCloseable {
     private final String ingress;
     private final BerthClient calls;
     private final ReentrantLock asking = new ReentrantLock(true);
+
+    /** One thread of each tenant waits for {@link #asking}, so tenants take turns in the log. */
+    private final Map<String, ReentrantLock> turns = new ConcurrentHashMap<>();
+
     private AdminClient admin;
     private long askedNs;
     private String lastError;
@@ -74,7 +81,19 @@ public final class CellClients implements AutoCloseable {
      *     wrong.
      */
     public <T> T ask(final Function<AdminClient, T> question) {
-        awaitTurn();
+        final long deadlineNs = System.nanoTime() + QUESTION_LIMIT.toNanos();
+        final ReentrantLock turn =
+                turns.computeIfAbsent(TenantPool.currentTenant(), first -> new ReentrantLock(true));
+        lock(turn, deadlineNs);
+        try {
+            return ask(question, deadlineNs);
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private <T> T ask(final Function<AdminClient, T> question, final long deadlineNs) {
+        lock(asking, deadlineNs);
         try {
             if (admin == null) {
                 admin = AdminClient.connect(ingress, QUESTION_LIMIT);
@@ -106,9 +125,9 @@ public final class CellClients implements AutoCloseable {
                         != null;
     }
 
-    private void awaitTurn() {
+    private static void lock(final ReentrantLock lock, final long deadlineNs) {
         try {
-            if (asking.tryLock(QUESTION_LIMIT.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (lock.tryLock(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 return;
             }
         } catch (final InterruptedException ex) {
@@ -122,6 +141,23 @@ public final class CellClients implements AutoCloseable {
      */
     public void rest() {
         closeAdmin(KEPT_NS);
+    }
+
+    /** Keeps the session for questions open instead, if there is one. Call it every second. */
+    public void keepAlive() {
+        if (asking.tryLock()) {
+            try {
+                if (admin != null) {
+                    admin.keepAlive();
+                }
+            } catch (final RuntimeException broken) {
+                // The next question connects again, and reports what is wrong.
+                CloseHelper.quietClose(admin);
+                admin = null;
+            } finally {
+                asking.unlock();
+            }
+        }
     }
 
     private void closeAdmin(final long unusedNs) {

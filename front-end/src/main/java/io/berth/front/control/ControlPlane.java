@@ -7,9 +7,7 @@ import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.url.FunctionUrl;
 import io.berth.front.url.UrlDirectory;
-import io.berth.front.url.UrlSettings;
 import io.berth.wire.Qualifier;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +34,8 @@ public final class ControlPlane {
         return urls;
     }
 
-    private UrlSettings findUrl(final FunctionUrl url) {
-        return new UrlConfigRoutes(catalog).find(url);
+    private UrlDirectory.Entry findUrl(final FunctionName function) {
+        return new UrlConfigRoutes(catalog).find(function);
     }
 
     public void addTo(final Routes routes) {

@@ -3,13 +3,13 @@ package io.berth.front.control;
 import io.berth.code.CodeSource;
 import io.berth.front.http.Chunks;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.Shares;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
 
@@ -21,7 +21,7 @@ final class Downloads {
     private static final int CHUNK = 256 << 10;
 
     private final CodeSource nodes;
-    private final Semaphore room = new Semaphore(MOST);
+    private final Shares shares = new Shares(MOST);
 
     Downloads(final CodeSource nodes) {
         this.nodes = nodes;
@@ -29,13 +29,14 @@ final class Downloads {
 
     /** Blocks. What it gives must be read to its end or abandoned. */
     Chunks open(final String tenant, final String digest) throws IOException {
-        if (!room.tryAcquire()) {
+        final Shares.Share room = shares.of(tenant);
+        if (!room.tryTake(1)) {
             throw LambdaError.busy("this front end hands out " + MOST + " zips at a time");
         }
         try {
-            return new FileChunks(fetch(tenant, digest));
+            return new FileChunks(fetch(tenant, digest), room);
         } catch (final IOException | RuntimeException ex) {
-            room.release();
+            room.release(1);
             throw ex;
         }
     }
@@ -50,11 +51,13 @@ final class Downloads {
         }
     }
 
-    private final class FileChunks implements Chunks {
+    private static final class FileChunks implements Chunks {
+        private final Shares.Share room;
         private final InputStream in;
         private final AtomicBoolean isOpen = new AtomicBoolean(true);
 
-        FileChunks(final InputStream in) {
+        FileChunks(final InputStream in, final Shares.Share room) {
+            this.room = room;
             this.in = in;
         }
 
@@ -80,7 +83,7 @@ final class Downloads {
         public void abandon() {
             if (isOpen.getAndSet(false)) {
                 CloseHelper.quietClose(in);
-                room.release();
+                room.release(1);
             }
         }
     }

@@ -1,7 +1,5 @@
 package io.berth.front.control;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.cell.FunctionName;
@@ -11,9 +9,9 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.url.FunctionUrl;
+import io.berth.front.url.UrlDirectory;
 import io.berth.front.url.UrlSettings;
 import java.net.URL;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -102,15 +100,16 @@ final class UrlConfigRoutes {
                 one -> whole(request, one));
     }
 
-    /** Null: there is no such URL. */
-    UrlSettings find(final FunctionUrl address) {
-        final JsonNode url = catalog.read(address.function()).note(URL);
-        return MessageDigest.isEqual(
-                        url.path(ID).asText().getBytes(UTF_8), address.id().getBytes(UTF_8))
-                ? new UrlSettings(
-                        url.path("AuthType").asText().equals("NONE"),
-                        url.path(MODE).asText().equals("RESPONSE_STREAM"),
-                        url.path(CORS))
+    /** Returns null if the function has no URL. */
+    UrlDirectory.Entry find(final FunctionName function) {
+        final JsonNode url = catalog.read(function).note(URL);
+        return url.isObject()
+                ? new UrlDirectory.Entry(
+                        url.path(ID).asText(),
+                        new UrlSettings(
+                                url.path("AuthType").asText().equals("NONE"),
+                                url.path(MODE).asText().equals("RESPONSE_STREAM"),
+                                url.path(CORS)))
                 : null;
     }
 

@@ -28,11 +28,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.Date;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -44,15 +45,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** A body must move by so much within the idle limit. Netty copies no more at a time. */
     private static final int SLICE = 64 << 10;
 
-    /** Connections beyond the limit that are told so; further ones are closed. */
-    private static final int MOST_REFUSED = 256;
-
     private static final int USUAL_HEAD = 256;
     private static final long NOT_WAITING = Long.MIN_VALUE;
     private static final AsciiString REQUEST_ID = AsciiString.cached("x-amzn-RequestId");
 
     private enum State {
         IDLE,
+        /** The route looks at the head, and the body waits. */
+        ADMITTING,
         RECEIVING,
         ANSWERING,
         /** Most clients read a refusal only when they have sent all. */
@@ -67,12 +67,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private State state = State.IDLE;
     private Future<?> timer;
     private long waitsForPeerSinceNs;
-    private boolean isSurplus;
     private boolean isLast;
     private boolean isOldHttp;
 
-    /** The peer sends no more. Its pipelined requests are still answered. */
+    /** The peer sends no more. The requests that it has sent are still answered. */
     private boolean hasPeerStopped;
+
+    /** The tenant that has used the connection last. */
+    private Account owner;
+
+    /** The tenant of the current request. */
+    private Account account;
+
+    /** The refusal of a request that has no body, so that its connection can stay open. */
+    private LambdaError deferredRefusal;
 
     private long beganNs;
     private Request request;
@@ -88,13 +96,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(final ChannelHandlerContext context) {
         channel = context.channel();
-        final int surplus = traffic.connections.incrementAndGet() - limits.connections();
-        isSurplus = surplus > 0;
+        traffic.connections.incrementAndGet();
+        owner = traffic.withoutTenant;
+        account = owner;
         waitForPeer();
         watch();
-        if (surplus > MOST_REFUSED) {
-            channel.close();
-        }
+        traffic.touchUnclaimed(channel);
+    }
+
+    private boolean isPaused() {
+        return state == State.ANSWERING || state == State.ADMITTING;
     }
 
     private void waitForPeer() {
@@ -124,9 +135,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             }
         } else if (event == ChannelInputShutdownEvent.INSTANCE) {
             hasPeerStopped = true;
-            if (pipelined.isEmpty()) {
-                // An answer that was made at once is a task before this one.
-                context.executor().execute(context::close);
+            if (!isPaused()) {
+                context.close();
             }
         }
     }
@@ -135,7 +145,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void channelRead(final ChannelHandlerContext context, final Object message) {
         if (!(message instanceof final HttpObject part) || !channel.isActive()) {
             ReferenceCountUtil.release(message);
-        } else if (state == State.ANSWERING) {
+        } else if (isPaused()) {
             pipelined.add(part);
             channel.config().setAutoRead(false);
         } else {
@@ -149,10 +159,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 receive(part);
             }
         } catch (final LambdaError refusal) {
-            dropUpload();
-            state = State.DISCARDING;
-            isLast = true;
-            send(dispatcher.withRoom(refusal.response()));
+            refuse(refusal);
         } finally {
             ReferenceCountUtil.release(part);
         }
@@ -162,9 +169,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    private void refuse(final LambdaError refusal) {
+        dropUpload();
+        state = State.DISCARDING;
+        isLast = true;
+        send(Dispatcher.withRoom(account, refusal.response()));
+    }
+
     private void receive(final HttpObject part) {
         if (part instanceof final HttpRequest head) {
             beganNs = System.nanoTime();
+            account = traffic.withoutTenant;
             request = dispatcher.route(head, (InetSocketAddress) channel.remoteAddress());
         }
         if (part.decoderResult().isFailure()) {
@@ -190,24 +205,93 @@ final class Connection extends ChannelInboundHandlerAdapter {
         waitsForPeerSinceNs = beganNs;
         isOldHttp = !head.protocolVersion().isKeepAliveDefault();
         isLast |= isOldHttp || !HttpUtil.isKeepAlive(head);
-        if (isSurplus || traffic.running.get() >= limits.connections()) {
-            throw LambdaError.busy(
-                    "this front end is at berth.front.max.connections=" + limits.connections());
+        final CompletableFuture<String> tenant = dispatcher.admit(request);
+        if (tenant == null) {
+            startUpload(head);
+        } else if (tenant.isDone()) {
+            onAdmission(head, tenant);
+        } else {
+            state = State.ADMITTING;
+            waitsForPeerSinceNs = NOT_WAITING;
+            tenant.whenCompleteAsync((any, failure) -> resume(head, tenant), channel.eventLoop());
         }
-        upload = dispatcher.admit(request, HttpUtil.getContentLength(head, -1L));
+    }
+
+    private void resume(final HttpRequest head, final CompletableFuture<String> tenant) {
+        if (channel.isActive()) {
+            state = State.RECEIVING;
+            waitForPeer();
+            try {
+                onAdmission(head, tenant);
+            } catch (final LambdaError refusal) {
+                refuse(refusal);
+            }
+            readPipelined();
+        }
+    }
+
+    private void onAdmission(final HttpRequest head, final CompletableFuture<String> tenant) {
+        try {
+            request.chargeTo(tenant.join());
+        } catch (final CompletionException ex) {
+            final LambdaError refusal = dispatcher.errorOf(request, ex);
+            if (HttpUtil.getContentLength(head, 0L) > 0
+                    || HttpUtil.isTransferEncodingChunked(head)) {
+                throw refusal;
+            }
+            deferredRefusal = refusal;
+        }
+        startUpload(head);
+    }
+
+    private void startUpload(final HttpRequest head) {
+        final String tenant = request.chargedTenant();
+        if (!tenant.equals(Shares.NO_TENANT)) {
+            if (!tenant.equals(owner.tenant())) {
+                claim(traffic.accountOf(tenant));
+            }
+            account = owner;
+        } else if (owner == traffic.withoutTenant) {
+            traffic.touchUnclaimed(channel);
+        }
+        upload =
+                new Upload(
+                        account, request.route().maxBody(), HttpUtil.getContentLength(head, -1L));
         if (HttpUtil.is100ContinueExpected(head)) {
             channel.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
     }
 
+    /** A proxy sends the requests of several tenants over one connection. */
+    private void claim(final Account next) {
+        traffic.releaseConnection(channel, owner);
+        owner = traffic.withoutTenant;
+        if (!next.connections().tryTake(1)) {
+            traffic.touchUnclaimed(channel);
+            throw traffic.atConnectionLimit();
+        }
+        owner = next;
+    }
+
     private void dispatch() {
-        final Upload whole = upload;
-        upload = null;
+        if (deferredRefusal != null) {
+            dropUpload();
+            sendLater(Dispatcher.withRoom(account, deferredRefusal.response()));
+            deferredRefusal = null;
+        } else if (account.requests().tryTake(1)) {
+            final Upload whole = upload;
+            upload = null;
+            dispatcher.dispatch(request, whole, account, this::sendLater);
+        } else {
+            throw traffic.atConnectionLimit();
+        }
         state = State.ANSWERING;
         waitsForPeerSinceNs = NOT_WAITING;
-        dispatcher.dispatch(
-                request, whole, response -> channel.eventLoop().execute(() -> send(response)));
+    }
+
+    private void sendLater(final Response response) {
+        channel.eventLoop().execute(() -> send(response));
     }
 
     private void send(final Response response) {
@@ -266,9 +350,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (isLast) {
             headers.add(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }
-        if (response.status() == HttpResponseStatus.FORBIDDEN.code()) {
-            // By this SDKs correct a clock that has spoilt their signature.
-            headers.set(HttpHeaderNames.DATE, new Date());
+        // With the date of a 403, SDKs correct a clock that has spoilt their signature.
+        if (response.status() == HttpResponseStatus.FORBIDDEN.code()
+                || !headers.contains(HttpHeaderNames.DATE)) {
+            headers.set(HttpHeaderNames.DATE, HttpDate.now());
         }
         return new DefaultHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()), headers);
@@ -333,7 +418,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void finish() {
-        traffic.release(sending.body().length);
+        account.releaseBody(sending.body().length);
         sending = null;
         if (state == State.DISCARDING) {
             return;
@@ -343,12 +428,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         state = State.IDLE;
-        while (state != State.ANSWERING && !pipelined.isEmpty()) {
+        readPipelined();
+    }
+
+    private void readPipelined() {
+        while (!isPaused() && !pipelined.isEmpty()) {
             read(pipelined.remove());
         }
         if (!hasPeerStopped) {
             channel.config().setAutoRead(pipelined.isEmpty());
-        } else if (state != State.ANSWERING) {
+        } else if (!isPaused()) {
             channel.close();
         }
     }
@@ -360,6 +449,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         dropAnswer();
         pipelined.forEach(ReferenceCountUtil::release);
         pipelined.clear();
+        traffic.releaseConnection(channel, owner);
         traffic.connections.decrementAndGet();
     }
 
@@ -372,7 +462,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void dropAnswer() {
         if (sending != null) {
-            traffic.release(sending.body().length);
+            account.releaseBody(sending.body().length);
             sending.abandon();
             sending = null;
         }

@@ -4,7 +4,6 @@ import io.netty.handler.codec.http.HttpRequest;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Takes requests through the gate to their routes, and has an answer whatever happens there. */
@@ -14,18 +13,12 @@ final class Dispatcher {
 
     private final Routes routes;
     private final Gate gate;
-    private final Traffic traffic;
     private final Consumer<String> log;
-    private final Executor forLarge = Routes.pool("berth-front-large", HttpServer.THREADS);
+    private final TenantPool forLarge = new TenantPool("berth-front-large", HttpServer.THREADS);
 
-    Dispatcher(
-            final Routes routes,
-            final Gate gate,
-            final Traffic traffic,
-            final Consumer<String> log) {
+    Dispatcher(final Routes routes, final Gate gate, final Consumer<String> log) {
         this.routes = routes;
         this.gate = gate;
-        this.traffic = traffic;
         this.log = log;
     }
 
@@ -35,24 +28,40 @@ final class Dispatcher {
         return request;
     }
 
-    Upload admit(final Request request, final long contentLength) {
-        gate.admit(request);
-        return new Upload(traffic, request.route().maxBody(), contentLength);
+    /**
+     * Checks the head of a request.
+     *
+     * @return null if the gate has admitted it and that is enough; else the route's {@link
+     *     Routes.Admission}.
+     */
+    CompletableFuture<String> admit(final Request request) {
+        request.chargeTo(gate.admit(request));
+        final Routes.Admission admission = request.route().admission();
+        try {
+            return admission == null ? null : admission.tenantOf(request);
+        } catch (final RuntimeException ex) {
+            return CompletableFuture.failedFuture(ex);
+        }
     }
 
     /**
+     * @param account from which the request has been taken; it is released here.
      * @param answer hears once, on any thread, and releases the room of the body that it gets.
      */
-    void dispatch(final Request request, final Upload upload, final Consumer<Response> answer) {
-        traffic.running.incrementAndGet();
+    void dispatch(
+            final Request request,
+            final Upload upload,
+            final Account account,
+            final Consumer<Response> answer) {
         request.body(upload);
         start(request)
                 .whenComplete(
                         (response, failure) -> {
                             upload.release();
-                            traffic.running.decrementAndGet();
+                            account.requests().release(1);
                             answer.accept(
                                     withRoom(
+                                            account,
                                             failure == null
                                                     ? response
                                                     : errorOf(request, failure).response()));
@@ -63,7 +72,8 @@ final class Dispatcher {
         try {
             return request.body().length > LARGE_BODY
                     ? CompletableFuture.completedFuture(request)
-                            .thenComposeAsync(Dispatcher::handle, forLarge)
+                            .thenComposeAsync(
+                                    Dispatcher::handle, forLarge.of(request.chargedTenant()))
                     : handle(request);
         } catch (final RuntimeException ex) {
             return CompletableFuture.failedFuture(ex);
@@ -77,15 +87,15 @@ final class Dispatcher {
         return request.route().handler().handle(request);
     }
 
-    Response withRoom(final Response response) {
-        return traffic.reserve(0, response.body().length)
+    static Response withRoom(final Account account, final Response response) {
+        return account.reserveResponse(response.body().length)
                 ? response
                 : LambdaError.resultLost(
                                 "answers that are not read yet take all of berth.front.body.memory.")
                         .response();
     }
 
-    private LambdaError errorOf(final Request request, final Throwable failure) {
+    LambdaError errorOf(final Request request, final Throwable failure) {
         final Throwable cause =
                 failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof final LambdaError error) {

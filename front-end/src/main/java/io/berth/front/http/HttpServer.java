@@ -56,7 +56,7 @@ public final class HttpServer implements AutoCloseable {
             final Consumer<String> log) {
         this.limits = limits;
         traffic = new Traffic(limits);
-        dispatcher = new Dispatcher(routes, gate, traffic, log);
+        dispatcher = new Dispatcher(routes, gate, log);
     }
 
     /**
@@ -115,7 +115,7 @@ public final class HttpServer implements AutoCloseable {
         }
         final long startNs = System.nanoTime();
         connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(DRAIN));
-        while (!connections.isEmpty() || traffic.running.get() > 0) {
+        while (!connections.isEmpty() || traffic.running.total() > 0) {
             if (System.nanoTime() - startNs > limitNs) {
                 return false;
             }

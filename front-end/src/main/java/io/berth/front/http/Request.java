@@ -2,6 +2,7 @@ package io.berth.front.http;
 
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A request with its whole body. For one thread at a time. */
@@ -21,6 +23,8 @@ public final class Request {
     public static final AsciiString SDK_INVOCATION_ID = AsciiString.cached("amz-sdk-invocation-id");
 
     private static final Pattern ID = Pattern.compile("[0-9a-f-]{36}");
+    private static final Pattern ABSOLUTE_TARGET =
+            Pattern.compile("(?i)https?://([\\w.:%\\[\\]-]+)(?:/|(?=\\?)|$)(.*)");
     private static final byte[] NOTHING = {};
 
     /** A tree takes many times the bytes of its text. */
@@ -40,6 +44,7 @@ public final class Request {
     private byte[] body = NOTHING;
     private Upload upload;
     private Caller caller;
+    private String chargedTenant = Shares.NO_TENANT;
 
     Request(final HttpRequest head, final InetSocketAddress peer, final Gate gate) {
         this.head = head;
@@ -47,7 +52,17 @@ public final class Request {
         this.gate = gate;
         final String ofSdk = header(SDK_INVOCATION_ID);
         id = ofSdk != null && ID.matcher(ofSdk).matches() ? ofSdk : newId();
-        uri = URIS.build(head.uri());
+        uri = URIS.build(head.uri().startsWith("/") ? head.uri() : withoutAuthority(head));
+    }
+
+    /** The host of an absolute target replaces the Host header (RFC 9112, 3.2.2). */
+    private static String withoutAuthority(final HttpRequest head) {
+        final Matcher target = ABSOLUTE_TARGET.matcher(head.uri());
+        if (!target.matches()) {
+            return head.uri();
+        }
+        head.headers().set(HttpHeaderNames.HOST, target.group(1));
+        return '/' + target.group(2);
     }
 
     /** A random UUID. It is no secret, and a secure source would cost every call a lock. */
@@ -185,5 +200,17 @@ public final class Request {
     /** The caller's tenant. */
     public String tenant() {
         return caller().tenant();
+    }
+
+    /**
+     * Returns the tenant whose shares the request uses, or {@link Shares#NO_TENANT}. It is known
+     * from the head on, and proves nothing: {@link #tenant} does.
+     */
+    public String chargedTenant() {
+        return chargedTenant;
+    }
+
+    void chargeTo(final String tenant) {
+        chargedTenant = tenant;
     }
 }

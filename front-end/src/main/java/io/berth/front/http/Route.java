@@ -14,6 +14,7 @@ public final class Route {
 
     private final boolean hasRest;
     private final Routes.Handler handler;
+    private Routes.Admission admission;
     private int maxBody = 1 << 20;
     private boolean isOpen;
     private boolean isForPage;
@@ -56,6 +57,17 @@ public final class Route {
     public Route runsFunction() {
         runsFunction = true;
         return this;
+    }
+
+    /** Lets the route refuse a request, or name its tenant, before its body is read. */
+    public Route admittedBy(final Routes.Admission check) {
+        admission = check;
+        return this;
+    }
+
+    /** Null if the gate alone admits requests. */
+    Routes.Admission admission() {
+        return admission;
     }
 
     public boolean isOpen() {

@@ -1,18 +1,14 @@
 package io.berth.front.http;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** What a server answers. All routes are added before it starts; the first that matches counts. */
 public final class Routes {
     private static final int BLOCKING_THREADS = 16;
-    private static final int MOST_WAITING = 1_024;
 
     /** Runs on a thread that serves many connections, and must not block. */
     @FunctionalInterface
@@ -26,19 +22,27 @@ public final class Routes {
         Response handle(Request request);
     }
 
+    /** Looks at the head of a request. Like a {@link Handler}, it must not block. */
+    @FunctionalInterface
+    public interface Admission {
+        /** Completes with the tenant whose shares the request uses, or fails with a refusal. */
+        CompletableFuture<String> tenantOf(Request head);
+    }
+
     private final List<Route> routes = new ArrayList<>();
-    private final Executor blocking;
-    private final Route unknown = new Route("*", "/*", Routes::refuse).open();
+    private final Function<String, Executor> blocking;
+    private final Route unknown =
+            new Route("*", "/*", Routes::refuse).open().admittedBy(Routes::refuse);
 
     public Routes() {
-        this(pool("berth-front-blocking", BLOCKING_THREADS));
+        blocking = new TenantPool("berth-front-blocking", BLOCKING_THREADS)::of;
     }
 
     /**
      * @param blocking runs the handlers that wait.
      */
     public Routes(final Executor blocking) {
-        this.blocking = blocking;
+        this.blocking = tenant -> blocking;
     }
 
     /**
@@ -55,17 +59,34 @@ public final class Routes {
     /** As {@link #add}, for a handler that waits. */
     public Route addBlocking(
             final String method, final String path, final BlockingHandler handler) {
-        return add(
-                method,
-                path,
-                request -> CompletableFuture.supplyAsync(() -> handler.handle(request), blocking));
+        return addBlocking(method, path, blocking, handler);
     }
 
     /**
-     * The threads that may wait. Where too much waits for them, it throws {@link LambdaError#busy}.
+     * As {@link #addBlocking}, with a thread of its own, so that it never waits for the cluster.
      */
-    public Executor blocking() {
-        return blocking;
+    public Route addWithOwnThread(
+            final String method, final String path, final BlockingHandler handler) {
+        return addBlocking(method, path, new TenantPool("berth-front-local", 1)::of, handler);
+    }
+
+    private Route addBlocking(
+            final String method,
+            final String path,
+            final Function<String, Executor> threads,
+            final BlockingHandler handler) {
+        return add(
+                method,
+                path,
+                request ->
+                        CompletableFuture.supplyAsync(
+                                () -> handler.handle(request),
+                                threads.apply(request.chargedTenant())));
+    }
+
+    /** Returns a tenant's share of the threads that may wait; see {@link TenantPool#of}. */
+    public Executor blocking(final String tenant) {
+        return blocking.apply(tenant);
     }
 
     Route find(final String method, final String[] segments) {
@@ -77,28 +98,10 @@ public final class Routes {
         return unknown;
     }
 
-    private static CompletableFuture<Response> refuse(final Request request) {
+    private static <T> CompletableFuture<T> refuse(final Request request) {
         throw new LambdaError(
                 404,
                 "UnknownOperationException",
                 request.method() + " " + request.rawPath() + " is not supported by Berth.");
-    }
-
-    /** Its threads are there only while there is work. */
-    public static Executor pool(final String name, final int threads) {
-        final ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(
-                        threads,
-                        threads,
-                        10,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(MOST_WAITING),
-                        new DefaultThreadFactory(name, true),
-                        (task, full) -> {
-                            throw LambdaError.busy(
-                                    MOST_WAITING + " requests wait in this front end");
-                        });
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 }

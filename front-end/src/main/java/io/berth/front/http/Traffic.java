@@ -1,18 +1,20 @@
 package io.berth.front.http;
 
 import io.berth.metrics.Samples;
+import io.netty.channel.Channel;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
 /** What a server holds and has done. Safe from any thread. */
 final class Traffic {
-    /** Bodies up to this are bounded by their number, so small calls go on beside large ones. */
-    private static final int SMALL_BODY = 8 << 10;
+    /** Connections without a tenant may always be this many, and more while there is room. */
+    static final int MIN_UNCLAIMED = 256;
 
     private static final double[] SECONDS = {
         0.0005, 0.001, 0.005, 0.025, 0.1, 0.5, 2.5, 10, 60, Double.POSITIVE_INFINITY
@@ -21,39 +23,71 @@ final class Traffic {
     final AtomicInteger connections = new AtomicInteger();
 
     /** Requests whose route has not answered yet, with or without a connection. */
-    final AtomicInteger running = new AtomicInteger();
+    final Shares running;
+
+    final Shares bodyBytes;
+    final Account withoutTenant;
 
     private final HttpLimits limits;
-    private final AtomicLong bodyBytes = new AtomicLong();
+    private final Shares claimed;
+
+    /** Connections on which no tenant has sent a request, the least recently used first. */
+    private final Set<Channel> unclaimed = new LinkedHashSet<>();
+
     private final Map<Integer, LongAdder> byStatus = new ConcurrentHashMap<>();
     private final AtomicLongArray byDuration = new AtomicLongArray(SECONDS.length);
     private final LongAdder totalNs = new LongAdder();
 
     Traffic(final HttpLimits limits) {
         this.limits = limits;
+        claimed = new Shares(limits.connections());
+        running = new Shares(limits.connections());
+        bodyBytes = new Shares(limits.bodyBytes());
+        withoutTenant = accountOf(Shares.NO_TENANT);
     }
 
-    /** Takes room for a body that grows. @return whether there was some. */
-    boolean reserve(final int oldLength, final int newLength) {
-        final int more = counted(newLength) - counted(oldLength);
-        if (more > 0 && bodyBytes.addAndGet(more) > limits.bodyBytes()) {
-            bodyBytes.addAndGet(-more);
-            return false;
+    Account accountOf(final String tenant) {
+        return new Account(
+                tenant,
+                claimed.of(tenant),
+                running.of(tenant),
+                bodyBytes.of(tenant),
+                limits.bodyBytes() / 2);
+    }
+
+    /**
+     * Notes that a connection without a tenant is new or in use. If there are too many, the least
+     * recently used one is closed: a new one may be a tenant's, which has yet to send its request.
+     */
+    void touchUnclaimed(final Channel channel) {
+        final Channel oldest;
+        synchronized (unclaimed) {
+            unclaimed.remove(channel);
+            unclaimed.add(channel);
+            if (unclaimed.size()
+                    <= MIN_UNCLAIMED + Math.max(0, limits.connections() - claimed.total())) {
+                return;
+            }
+            oldest = unclaimed.iterator().next();
+            unclaimed.remove(oldest);
         }
-        return true;
+        oldest.close();
     }
 
-    /** Requests get half of the room: to refuse one does no harm, to drop a result does. */
-    boolean isHalfFull(final int length) {
-        return length > SMALL_BODY && bodyBytes.get() >= limits.bodyBytes() / 2;
+    /** Ends the count of a connection, which belongs to this account. */
+    void releaseConnection(final Channel channel, final Account owner) {
+        if (owner == withoutTenant) {
+            synchronized (unclaimed) {
+                unclaimed.remove(channel);
+            }
+        } else {
+            owner.connections().release(1);
+        }
     }
 
-    void release(final int length) {
-        bodyBytes.addAndGet(-counted(length));
-    }
-
-    private static int counted(final int length) {
-        return length > SMALL_BODY ? length : 0;
+    LambdaError atConnectionLimit() {
+        return LambdaError.busy(
+                "this front end is at berth.front.max.connections=" + limits.connections());
     }
 
     void onAnswer(final int status, final long tookNs) {
@@ -72,8 +106,8 @@ final class Traffic {
         samples.add(
                 "berth_front_requests_running",
                 "Requests that wait for their answer",
-                running.get());
-        samples.add("berth_front_body_bytes", "Memory that larger bodies hold", bodyBytes.get());
+                running.total());
+        samples.add("berth_front_body_bytes", "Memory that larger bodies hold", bodyBytes.total());
         samples.add("berth_front_body_max_bytes", "Most memory for bodies", limits.bodyBytes());
         byStatus.forEach(
                 (status, count) ->

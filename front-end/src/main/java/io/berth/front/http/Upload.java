@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /** The body of a request while it arrives and is used, and the room that it holds. */
 final class Upload {
-    private final Traffic traffic;
+    private final Account account;
     private final int maxLength;
     private final int expected;
     private byte[] bytes = {};
@@ -16,8 +16,8 @@ final class Upload {
     /**
      * @param announced its Content-Length; -1: it has none.
      */
-    Upload(final Traffic traffic, final int maxLength, final long announced) {
-        this.traffic = traffic;
+    Upload(final Account account, final int maxLength, final long announced) {
+        this.account = account;
         this.maxLength = maxLength;
         check(announced);
         expected = announced < 0 ? maxLength : (int) announced;
@@ -50,7 +50,7 @@ final class Upload {
     }
 
     private void reserve(final int oldLength, final int newLength) {
-        if (traffic.isHalfFull(newLength) || !traffic.reserve(oldLength, newLength)) {
+        if (!account.reserveUpload(oldLength, newLength)) {
             throw LambdaError.busy(
                     "large requests and answers take all of berth.front.body.memory");
         }
@@ -68,7 +68,7 @@ final class Upload {
     }
 
     void release() {
-        traffic.release(reserved);
-        traffic.release(copied);
+        account.releaseBody(reserved);
+        account.releaseBody(copied);
     }
 }

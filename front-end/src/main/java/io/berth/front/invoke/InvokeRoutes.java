@@ -61,7 +61,8 @@ public final class InvokeRoutes {
                     final Invocation call = read(request);
                     return InvokeInput.isDryRun(request)
                             ? CompletableFuture.supplyAsync(
-                                    () -> dryRun(call.function()), routes.blocking())
+                                    () -> dryRun(call.function()),
+                                    routes.blocking(request.tenant()))
                             : run.apply(call);
                 };
         routes.add("POST", path, handler).maxBody(PayloadLimits.WHOLE).runsFunction().forPage();

@@ -2,9 +2,9 @@ package io.berth.front.invoke;
 
 import io.berth.client.ResultStream;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.Shares;
 import io.berth.wire.PayloadLimits;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 
 /** Opens streamed calls, no more at a time than there is memory for. Safe from any thread. */
 public final class Streams {
@@ -12,11 +12,11 @@ public final class Streams {
     private static final int BYTES_EACH = 4 * PayloadLimits.WINDOW;
 
     private final Invoker invoker;
-    private final Semaphore room;
+    private final Shares memory;
 
     public Streams(final Invoker invoker, final long memoryBytes) {
         this.invoker = invoker;
-        room = new Semaphore((int) (memoryBytes / BYTES_EACH));
+        memory = new Shares(memoryBytes / BYTES_EACH);
     }
 
     /**
@@ -24,29 +24,31 @@ public final class Streams {
      *     still have its status. What it gives must be read to its end or abandoned.
      */
     public CompletableFuture<StreamedResult> open(final Invocation call) {
-        final int shares = 1 + call.payload().length / BYTES_EACH;
-        if (!room.tryAcquire(shares)) {
+        final int units = 1 + call.payload().length / BYTES_EACH;
+        final Shares.Share room = memory.of(call.function().tenant());
+        if (!room.tryTake(units)) {
             throw LambdaError.busy("there is a stream for each MiB of berth.front.body.memory");
         }
         return CompletableFuture.completedFuture(call)
                 .thenCompose(invoker::stream)
-                .thenApply(stream -> withRoom(stream, shares))
+                .thenApply(stream -> withRoom(stream, room, units))
                 .whenComplete(
                         (result, failure) -> {
                             if (failure != null) {
-                                room.release(shares);
+                                room.release(units);
                             }
                         })
                 .thenCompose(result -> result.begin(call.function()));
     }
 
     /** The stream of an earlier attempt is here all at once, and is copied to be sent. */
-    private StreamedResult withRoom(final ResultStream stream, final int shares) {
+    private static StreamedResult withRoom(
+            final ResultStream stream, final Shares.Share room, final int units) {
         final int more = stream.result().isDone() ? 2 * stream.available() / BYTES_EACH : 0;
-        if (!room.tryAcquire(more)) {
+        if (!room.tryTake(more)) {
             throw LambdaError.resultLost(
                     "streams that are not read yet take all of berth.front.body.memory.");
         }
-        return new StreamedResult(stream, () -> room.release(shares + more));
+        return new StreamedResult(stream, () -> room.release(units + more));
     }
 }

@@ -9,12 +9,12 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.front.http.TenantPool;
 import io.berth.logs.LogQuery;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** Serves the page. The tenant is always that of the visitor's key, never one that is asked for. */
@@ -30,8 +30,8 @@ public final class PageRoutes {
     private final Map<String, CompletableFuture<byte[]>> overviews = new ConcurrentHashMap<>();
 
     // Apart, so that a silent worker holds up neither the figures nor deployments.
-    private final Executor forOverviews = Routes.pool("berth-front-page", THREADS);
-    private final Executor forLogs = Routes.pool("berth-front-logs", THREADS);
+    private final TenantPool forOverviews = new TenantPool("berth-front-page", THREADS);
+    private final TenantPool forLogs = new TenantPool("berth-front-logs", THREADS);
 
     /** What the page says of a {@link LogQuery}. */
     record Wanted(String function, String call, Map<String, Long> cursor) {}
@@ -43,8 +43,8 @@ public final class PageRoutes {
     public void addTo(final Routes routes) {
         routes.add("GET", "/page/overview", this::overview).forPage();
         routes.add("POST", "/page/logs", this::logs).forPage();
-        routes.addBlocking("GET", "/", request -> PageFiles.get("index.html")).open();
-        routes.addBlocking(
+        routes.addWithOwnThread("GET", "/", request -> PageFiles.get("index.html")).open();
+        routes.addWithOwnThread(
                         "GET", "/page/{file}", request -> PageFiles.get(request.parameter("file")))
                 .open();
     }
@@ -59,7 +59,7 @@ public final class PageRoutes {
         final String request = ControlChannel.request("/tenant", "tenant", tenant);
         final CompletableFuture<byte[]> overview =
                 CompletableFuture.supplyAsync(
-                        () -> ask(request, null, OVERVIEW_LIMIT_MS), forOverviews);
+                        () -> ask(request, null, OVERVIEW_LIMIT_MS), forOverviews.of(tenant));
         overview.whenCompleteAsync(
                 (any, problem) -> overviews.remove(tenant),
                 CompletableFuture.delayedExecutor(FRESH_MS, TimeUnit.MILLISECONDS, Runnable::run));
@@ -69,7 +69,7 @@ public final class PageRoutes {
     private CompletableFuture<Response> logs(final Request request) {
         return CompletableFuture.supplyAsync(
                 () -> answer(ask(LogQuery.PATH, Json.bytes(query(request)), LogQuery.LIMIT_MS)),
-                forLogs);
+                forLogs.of(request.tenant()));
     }
 
     private static LogQuery query(final Request request) {

@@ -1,32 +1,27 @@
 package io.berth.front.repeat;
 
 import io.berth.control.ControlChannel;
+import io.berth.front.http.TenantPool;
 import io.berth.repeat.Look;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Looks by way of a node, and stays with the one that has answered last. */
 public final class NodeLookout implements Lookout {
     private static final int THREADS = 16;
     private static final int LIMIT_MS = 6_000;
-    private static final long IDLE_S = 30;
+    private static final int MAX_WAITING = 1 << 16;
 
     private final List<ControlChannel> nodes;
-    private final ScheduledThreadPoolExecutor threads =
-            new ScheduledThreadPoolExecutor(
-                    THREADS, new DefaultThreadFactory("berth-front-look", true));
+    private final TenantPool threads = new TenantPool("berth-front-look", THREADS, MAX_WAITING);
     private volatile int preferred;
 
     /** Has threads only while it is used. */
     public NodeLookout(final List<ControlChannel> nodes) {
         this.nodes = nodes;
-        threads.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
-        threads.allowCoreThreadTimeOut(true);
     }
 
     @Override
@@ -34,7 +29,8 @@ public final class NodeLookout implements Lookout {
         // A look whose time is over when its turn comes is left out.
         return CompletableFuture.supplyAsync(
                         () -> ask(question),
-                        work -> threads.schedule(work, afterMs, TimeUnit.MILLISECONDS))
+                        CompletableFuture.delayedExecutor(
+                                afterMs, TimeUnit.MILLISECONDS, threads.of(question.tenant())))
                 .completeOnTimeout(Answer.NONE, afterMs + 2 * LIMIT_MS, TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> Answer.NONE);
     }

@@ -1,9 +1,17 @@
 package io.berth.front.url;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Routes;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Shares;
+import io.berth.front.http.TenantPool;
+import java.security.MessageDigest;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -13,89 +21,177 @@ import java.util.function.Predicate;
 
 /**
  * The settings of the URLs in use, at most a second old. Those of a busy URL are read ahead, so its
- * calls do not wait. Any thread.
+ * calls do not wait. Safe from any thread.
+ *
+ * <p>Anybody can ask for URLs that do not exist. So results are kept by function, even if it has no
+ * URL, and look-ups of functions that are not known to have one have their own threads and a {@link
+ * MissBudget}. Each known tenant has a budget, and all other names share one.
  */
 public final class UrlDirectory {
     private static final long VALID_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int MOST = 4_096;
+    private static final long IN_USE_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final int MAX_KEPT = 4_096;
 
-    private final Function<FunctionUrl, UrlSettings> cell;
+    private final Function<FunctionName, Entry> cluster;
     private final LongSupplier clock;
-    private final Executor forKnown;
+    private final Function<String, Executor> forKnown;
+    private final Function<String, Executor> forUnknown;
+    private final Map<FunctionName, Result> found = new LinkedHashMap<>();
+    private final Map<FunctionName, Result> missing = new LinkedHashMap<>();
+    private final Map<FunctionName, CompletableFuture<Entry>> reading = new HashMap<>();
+    private final Set<String> tenants = new HashSet<>();
+    private final Map<String, MissBudget> budgets = new HashMap<>();
+    private long inUseUntilNs;
 
-    /** Anybody can ask for URLs that do not exist: these wait by themselves. */
-    private final Executor forUnknown;
-
-    private final Map<FunctionUrl, Known> known = new HashMap<>();
-    private final Map<FunctionUrl, CompletableFuture<UrlSettings>> reading = new HashMap<>();
-
-    private record Known(UrlSettings settings, long askedNs) {}
+    /** The URL of a function or alias. */
+    public record Entry(String id, UrlSettings settings) {}
 
     /**
-     * @param cell blocks; gives null where there is no such URL.
+     * @param entry null if the function has no URL.
      */
-    public UrlDirectory(final Function<FunctionUrl, UrlSettings> cell) {
+    private record Result(Entry entry, long askedNs) {}
+
+    /**
+     * @param cluster blocks; returns null if the function has no URL.
+     */
+    public UrlDirectory(final Function<FunctionName, Entry> cluster) {
         this(
-                cell,
+                cluster,
                 System::nanoTime,
-                Routes.pool("berth-front-urls", 1),
-                Routes.pool("berth-front-new-urls", 1));
+                new TenantPool("berth-front-urls", 1)::of,
+                new TenantPool("berth-front-new-urls", 1)::of);
     }
 
     UrlDirectory(
-            final Function<FunctionUrl, UrlSettings> cell,
+            final Function<FunctionName, Entry> cluster,
             final LongSupplier clock,
-            final Executor forKnown,
-            final Executor forUnknown) {
-        this.cell = cell;
+            final Function<String, Executor> forKnown,
+            final Function<String, Executor> forUnknown) {
+        this.cluster = cluster;
         this.clock = clock;
         this.forKnown = forKnown;
         this.forUnknown = forUnknown;
+        inUseUntilNs = clock.getAsLong();
     }
 
-    /** Completes with null where there is no such URL. */
-    synchronized CompletableFuture<UrlSettings> find(final FunctionUrl url) {
-        final Known last = known.get(url);
+    /** Names tenants that exist. Others become known when a URL of theirs is found. */
+    public synchronized void addTenants(final Set<String> names) {
+        tenants.addAll(names);
+    }
+
+    /** Returns whether a URL that exists was read in the last minutes. */
+    public synchronized boolean isInUse() {
+        return clock.getAsLong() - inUseUntilNs < 0;
+    }
+
+    /** Completes with null if there is no such URL. */
+    CompletableFuture<UrlSettings> find(final FunctionUrl url) {
+        return find(url.function())
+                .thenApply(entry -> entry != null && hasId(entry, url) ? entry.settings : null);
+    }
+
+    private static boolean hasId(final Entry entry, final FunctionUrl url) {
+        return MessageDigest.isEqual(entry.id.getBytes(UTF_8), url.id().getBytes(UTF_8));
+    }
+
+    private synchronized CompletableFuture<Entry> find(final FunctionName function) {
+        final Result known = found.get(function);
+        final Result last = known == null ? missing.get(function) : known;
         final long ageNs = last == null ? VALID_NS : clock.getAsLong() - last.askedNs;
-        if (ageNs >= VALID_NS / 2 && !reading.containsKey(url)) {
-            final CompletableFuture<UrlSettings> answer = new CompletableFuture<>();
-            (last == null ? forUnknown : forKnown).execute(() -> read(url, answer));
-            reading.put(url, answer);
+        if (ageNs >= (known == null ? VALID_NS : VALID_NS / 2) && !reading.containsKey(function)) {
+            final CompletableFuture<Entry> answer = new CompletableFuture<>();
+            if (known == null) {
+                final String tenant =
+                        tenants.contains(function.tenant()) ? function.tenant() : Shares.NO_TENANT;
+                final MissBudget budget =
+                        budgets.computeIfAbsent(tenant, first -> new MissBudget(clock.getAsLong()));
+                check(budget);
+                forUnknown.apply(tenant).execute(() -> read(function, answer, budget));
+            } else {
+                forKnown.apply(function.tenant()).execute(() -> read(function, answer, null));
+            }
+            reading.put(function, answer);
         }
         return ageNs < VALID_NS
-                ? CompletableFuture.completedFuture(last.settings)
-                : reading.get(url);
+                ? CompletableFuture.completedFuture(last.entry)
+                : reading.get(function);
     }
 
-    private void read(final FunctionUrl url, final CompletableFuture<UrlSettings> answer) {
+    /**
+     * @param budget null if the function is known to have had a URL.
+     */
+    private void read(
+            final FunctionName function,
+            final CompletableFuture<Entry> answer,
+            final MissBudget budget) {
         final long askedNs = clock.getAsLong();
         try {
-            final UrlSettings settings = cell.apply(url);
-            keep(url, answer, settings == null ? null : new Known(settings, askedNs));
-            answer.complete(settings);
+            check(budget);
+            final Entry entry = ask(function, budget);
+            keep(function, answer, new Result(entry, askedNs));
+            answer.complete(entry);
         } catch (final RuntimeException ex) {
-            keep(url, answer, null);
+            keep(function, answer, null);
             answer.completeExceptionally(ex);
         }
     }
 
-    private synchronized void keep(
-            final FunctionUrl url, final CompletableFuture<UrlSettings> answer, final Known news) {
-        if (reading.remove(url, answer)) {
-            if (known.size() >= MOST) {
-                known.clear();
+    private Entry ask(final FunctionName function, final MissBudget budget) {
+        Entry entry = null;
+        try {
+            entry = cluster.apply(function);
+            return entry;
+        } finally {
+            if (entry == null && budget != null) {
+                spend(budget);
             }
-            known.compute(url, (same, before) -> news);
+        }
+    }
+
+    private synchronized void check(final MissBudget budget) {
+        if (budget != null && budget.isSpent(clock.getAsLong())) {
+            throw LambdaError.busy("too many requests name function URLs that do not exist");
+        }
+    }
+
+    private synchronized void spend(final MissBudget budget) {
+        budget.spend(clock.getAsLong());
+    }
+
+    /**
+     * @param result null if the look-up has failed.
+     */
+    private synchronized void keep(
+            final FunctionName function,
+            final CompletableFuture<Entry> answer,
+            final Result result) {
+        if (!reading.remove(function, answer) || result == null) {
+            return;
+        }
+        found.remove(function);
+        missing.remove(function);
+        final Map<FunctionName, Result> kept = result.entry == null ? missing : found;
+        if (kept.size() >= MAX_KEPT) {
+            kept.remove(kept.keySet().iterator().next());
+        }
+        kept.put(function, result);
+        if (result.entry != null) {
+            tenants.add(function.tenant());
+            inUseUntilNs = result.askedNs + IN_USE_NS;
         }
     }
 
     /** This front end has changed the function: what was read before does not count. */
     public synchronized void forget(final FunctionName function) {
-        final Predicate<FunctionUrl> isIts =
-                url ->
-                        url.function().tenant().equals(function.tenant())
-                                && url.function().name().equals(function.name());
-        known.keySet().removeIf(isIts);
-        reading.keySet().removeIf(isIts);
+        final Predicate<FunctionName> isSame =
+                other ->
+                        other.tenant().equals(function.tenant())
+                                && other.name().equals(function.name());
+        final long expiredNs = clock.getAsLong() - VALID_NS;
+        // The function stays known, so that its next look-up needs no budget.
+        found.replaceAll(
+                (name, result) -> isSame.test(name) ? new Result(result.entry, expiredNs) : result);
+        missing.keySet().removeIf(isSame);
+        reading.keySet().removeIf(isSame);
     }
 }

@@ -9,6 +9,8 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.front.http.Shares;
+import io.berth.front.http.TenantPool;
 import io.berth.front.invoke.Invocation;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.Outcomes;
@@ -16,7 +18,6 @@ import io.berth.front.invoke.StreamedResult;
 import io.berth.front.invoke.Streams;
 import io.berth.wire.PayloadLimits;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Serves function URLs. */
@@ -32,7 +33,7 @@ public final class UrlRoutes {
     private final Invoker invoker;
     private final Streams streams;
     private final InvokeOptions options;
-    private final Executor forLarge = Routes.pool("berth-front-url-results", 2);
+    private final TenantPool forLarge = new TenantPool("berth-front-url-results", 2);
 
     public UrlRoutes(
             final UrlDirectory directory,
@@ -48,8 +49,25 @@ public final class UrlRoutes {
     public void addTo(final Routes routes) {
         routes.add("*", FunctionUrl.PATTERN, this::serve)
                 .open()
+                .admittedBy(this::tenantOf)
                 .runsFunction()
                 .maxBody(PayloadLimits.WHOLE);
+    }
+
+    /** A request for a URL that needs a key counts as its tenant's only if it names such a key. */
+    private CompletableFuture<String> tenantOf(final Request head) {
+        final FunctionUrl url = FunctionUrl.of(head);
+        final String tenant = url.function().tenant();
+        final boolean namesKey = tenant.equals(head.chargedTenant());
+        return directory
+                .find(url)
+                .thenApply(
+                        settings -> {
+                            if (settings == null) {
+                                throw FunctionUrl.forbidden();
+                            }
+                            return settings.isPublic() || namesKey ? tenant : Shares.NO_TENANT;
+                        });
     }
 
     private CompletableFuture<Response> serve(final Request request) {
@@ -130,7 +148,10 @@ public final class UrlRoutes {
                                 : UrlAnswer.failed();
         try {
             return CompletableFuture.supplyAsync(
-                    answer, result.payload().length > LARGE_RESULT ? forLarge : Runnable::run);
+                    answer,
+                    result.payload().length > LARGE_RESULT
+                            ? forLarge.of(function.tenant())
+                            : Runnable::run);
         } catch (final LambdaError busy) {
             throw LambdaError.resultLost("too many results wait in this front end.");
         }

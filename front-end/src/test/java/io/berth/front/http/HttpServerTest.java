@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.front.access.LoopbackGate;
+import io.netty.handler.codec.DateFormatter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Queue;
@@ -233,12 +234,11 @@ class HttpServerTest {
     @Test
     void shouldCountACallThatGoesOnWithoutItsConnection() throws Exception {
         serve(new HttpLimits(1, MIB, Served.ROOMY.idleNs()));
-        final Peer first = served.connect();
-        awaitConnections(1);
+        final Peer first = served.connect().send(request("POST /hold", ""));
+        final CompletableFuture<Response> call = held.take();
         assertEquals(BUSY, served.ask("POST /echo", "").summary());
 
-        first.send(request("POST /hold", "")).close();
-        final CompletableFuture<Response> call = held.take();
+        first.reset();
         awaitConnections(0);
         assertEquals(BUSY, served.ask("POST /echo", "").summary());
         awaitConnections(0);
@@ -290,5 +290,42 @@ class HttpServerTest {
 
         abandoned.await();
         assertEquals(0, pulled.size());
+    }
+
+    @Test
+    void shouldAnswerASlowRequestOfAPeerThatHasStoppedSending() throws Exception {
+        serve(Served.ROOMY);
+        final Peer peer = served.connect().send(request("POST /hold", "")).shutDownOutput();
+        // This takes long enough for the server to see the end of the input.
+        assertEquals("200 x", served.ask("POST /echo", "x").summary());
+        held.take().complete(text("late"));
+
+        assertEquals("200 late", peer.answer().summary());
+        assertEquals("", peer.rest());
+    }
+
+    @Test
+    void shouldAcceptAnAbsoluteTargetAndSendTheDate() throws IOException {
+        serve(Served.ROOMY);
+        final Peer.Answer answer = served.ask("GET HTTP://localhost:9000/name/a/b?c", "");
+
+        assertEquals("200 a/b", answer.summary());
+        final long sentMs = DateFormatter.parseHttpDate(answer.headers().get("Date")).getTime();
+        assertEquals(System.currentTimeMillis(), sentMs, 60_000.0);
+        assertEquals(
+                403, served.ask("GET http://shop.example/name/a", "", "Host: localhost").status());
+    }
+
+    @Test
+    void shouldRefuseAnUnknownPathAtItsHeadAndKeepTheConnectionIfThereIsNoBody()
+            throws IOException {
+        serve(Served.ROOMY);
+        final Peer peer = served.connect();
+
+        assertEquals(404, peer.send(request("GET /none", "")).answer().status());
+        assertEquals("200 x", peer.send(request("POST /echo", "x")).answer().summary());
+        assertEquals(
+                404,
+                peer.send("PUT /none HTTP/1.1\r\nContent-Length: 9\r\n\r\n").answer().status());
     }
 }

@@ -58,6 +58,12 @@ public final class Peer implements AutoCloseable {
         return this;
     }
 
+    /** Closes so that the server can tell it from the end of the input. */
+    void reset() throws IOException {
+        socket.setSoLinger(true, 0);
+        socket.close();
+    }
+
     public Answer head() throws IOException {
         final int status = Integer.parseInt(line().split(" ")[1]);
         final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

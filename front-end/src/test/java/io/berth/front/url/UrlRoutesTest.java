@@ -20,6 +20,7 @@ import io.berth.front.http.Peer;
 import io.berth.front.http.Request;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
+import io.berth.front.http.Shares;
 import io.berth.front.invoke.Invocation;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.Streams;
@@ -52,7 +53,8 @@ class UrlRoutesTest implements Invoker, Gate {
     void serve() throws IOException {
 
         new UrlRoutes(
-                        new UrlDirectory(url -> settings),
+                        new UrlDirectory(
+                                function -> new UrlDirectory.Entry("0".repeat(32), settings)),
                         this,
                         new Streams(this, 0),
                         InvokeOptions.defaults())
@@ -66,7 +68,9 @@ class UrlRoutesTest implements Invoker, Gate {
     }
 
     @Override
-    public void admit(final Request request) {}
+    public String admit(final Request request) {
+        return request.headers().get("Tenant", Shares.NO_TENANT);
+    }
 
     @Override
     public Caller identify(final Request request) {
@@ -228,5 +232,27 @@ class UrlRoutesTest implements Invoker, Gate {
         refusal = EndReason.FUNCTION_CONCURRENCY;
         final Peer.Answer refused = served.ask("PUT " + URL, "", "Origin: http://a");
         assertEquals("429 http://a", refused.status() + " " + refused.headers().get(allowed));
+    }
+
+    @Test
+    void shouldRefuseAnUnknownUrlBeforeItsBodyIsSent() throws IOException {
+        final String head = "PUT %s HTTP/1.1\r\nContent-Length: 6000000\r\n\r\n";
+        for (final String unknown : List.of(URL.replace('0', '1'), "/url/x/nothing/0123/")) {
+            assertEquals(403, served.connect().send(head.formatted(unknown)).answer().status());
+        }
+    }
+
+    @Test
+    void shouldChargeAPublicUrlToItsTenantAndAnUnsignedRequestForAnotherToNone()
+            throws IOException {
+        served.close();
+        served = new Served(routes, this, new HttpLimits(100, 1 << 20, Served.ROOMY.idleNs()));
+        final String body = "x".repeat(100_000);
+        assertEquals(200, served.ask("PUT " + URL, body).status());
+
+        settings = new UrlSettings(false, false, Json.object());
+        final String other = "PUT " + URL.replace("live", "other");
+        assertEquals(429, served.ask(other, body).status());
+        assertEquals(200, served.ask(other, body, "Tenant: a shop", "Authorization: key").status());
     }
 }

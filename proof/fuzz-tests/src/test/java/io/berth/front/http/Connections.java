@@ -20,7 +20,7 @@ public final class Connections {
         final HttpLimits limits = new HttpLimits(10, 1 << 20, TimeUnit.HOURS.toNanos(1));
         final Traffic traffic = new Traffic(limits);
         final Connection connection =
-                new Connection(new Dispatcher(routes, gate, traffic, faults::add), traffic, limits);
+                new Connection(new Dispatcher(routes, gate, faults::add), traffic, limits);
         final EmbeddedChannel channel =
                 new EmbeddedChannel(
                         new HttpRequestDecoder(), new HttpResponseEncoder(), connection) {
@@ -31,8 +31,7 @@ public final class Connections {
                 };
         channel.writeInbound(Unpooled.copiedBuffer(bytes));
         channel.finishAndReleaseAll();
-        if (traffic.connections.get() + traffic.running.get() != 0
-                || !traffic.reserve(0, 1 << 20)) {
+        if (traffic.connections.get() + traffic.running.total() + traffic.bodyBytes.total() != 0) {
             faults.add("a closed connection still holds something");
         }
         return faults;

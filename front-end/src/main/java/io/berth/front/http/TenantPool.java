@@ -1,0 +1,105 @@
+package io.berth.front.http;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A thread pool in which tenants take turns. Each has its {@link Shares share} of the threads and
+ * of the queue. The threads exist only while there is work. Safe from any thread.
+ */
+public final class TenantPool {
+    static final int MAX_WAITING = 1_024;
+
+    private static final long IDLE_SECONDS = 10;
+    private static final ThreadLocal<String> CURRENT =
+            ThreadLocal.withInitial(() -> Shares.NO_TENANT);
+
+    private final Shares running;
+    private final Shares waiting;
+    private final Executor threads;
+
+    /** The tenants that have waiting tasks, in the order of their turns. */
+    private final Map<String, Queue<Runnable>> queues = new LinkedHashMap<>();
+
+    public TenantPool(final String name, final int threadCount) {
+        this(name, threadCount, MAX_WAITING);
+    }
+
+    public TenantPool(final String name, final int threadCount, final int maxWaiting) {
+        running = new Shares(threadCount);
+        waiting = new Shares(maxWaiting);
+        // The shares bound the number of threads.
+        threads =
+                new ThreadPoolExecutor(
+                        0,
+                        Integer.MAX_VALUE,
+                        IDLE_SECONDS,
+                        TimeUnit.SECONDS,
+                        new SynchronousQueue<>(),
+                        new DefaultThreadFactory(name, true));
+    }
+
+    /** Returns the tenant whose task this thread runs, or {@link Shares#NO_TENANT}. */
+    public static String currentTenant() {
+        return CURRENT.get();
+    }
+
+    /**
+     * The executor throws {@link LambdaError#busy} when the tenant's share of the queue is full.
+     */
+    public Executor of(final String tenant) {
+        return task -> add(tenant, task);
+    }
+
+    private synchronized void add(final String tenant, final Runnable task) {
+        if (!waiting.of(tenant).tryTake(1)) {
+            throw LambdaError.busy("too many requests of this tenant wait in this front end");
+        }
+        queues.computeIfAbsent(tenant, first -> new ArrayDeque<>()).add(task);
+        startTasks();
+    }
+
+    private void startTasks() {
+        for (String tenant = takeThread(); tenant != null; tenant = takeThread()) {
+            final Queue<Runnable> queue = queues.remove(tenant);
+            final Runnable task = queue.remove();
+            if (!queue.isEmpty()) {
+                queues.put(tenant, queue);
+            }
+            waiting.of(tenant).release(1);
+            final String owner = tenant;
+            threads.execute(() -> run(owner, task));
+        }
+    }
+
+    /** Returns the first waiting tenant that gets a thread, or null. */
+    private String takeThread() {
+        for (final String tenant : queues.keySet()) {
+            if (running.of(tenant).tryTake(1)) {
+                return tenant;
+            }
+        }
+        return null;
+    }
+
+    private void run(final String tenant, final Runnable task) {
+        CURRENT.set(tenant);
+        try {
+            task.run();
+        } finally {
+            onEnd(tenant);
+        }
+    }
+
+    private synchronized void onEnd(final String tenant) {
+        running.of(tenant).release(1);
+        startTasks();
+    }
+}
