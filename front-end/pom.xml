@@ -14,6 +14,8 @@
     <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
+    <!-- TLS. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <!-- An event loop with this transport can watch the sockets of the media driver beside its own. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>

@@ -218,6 +218,23 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, worker: w1}
             exp_annotations: {summary: "Worker w1 cannot start processes. Its log names the fault of its host."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_front_file_faulty{instance="a", file="certificate"}', values: '0+0x57 1 1 1'}
+      - {series: 'berth_front_file_faulty{instance="b", file="certificate"}', values: '0+0x59 1'}
+      - {series: 'berth_front_certificate_expiry_timestamp_seconds{instance="a"}', values: '600000+0x60'}
+      - {series: 'berth_front_certificate_expiry_timestamp_seconds{instance="b"}', values: '700000+0x60'}
+    alert_rule_test:
+      - alertname: BerthFrontEndFileFaulty
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, file: certificate}
+            exp_annotations: {summary: "The certificate file of a has an error. The front end's log names it."}
+      - alertname: BerthCertificateExpires
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "The TLS certificate of a expires within a week. Renew it."}
   # A short dip does not hide a saturation. A burst, or a cell whose workers report no load, does not count as one.
   - interval: 1m
     input_series:

@@ -112,6 +112,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Calls were lost with their worker. Its log says why it ended."
+      - alert: BerthFrontEndFileFaulty
+        expr: berth_front_file_faulty == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The {{ $labels.file }} file of {{ $labels.instance }} has an error. The front end's log names it."
+      - alert: BerthCertificateExpires
+        expr: berth_front_certificate_expiry_timestamp_seconds - time() < 7 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "The TLS certificate of {{ $labels.instance }} expires within a week. Renew it."
       - alert: BerthStartsFail
         expr: max by (cell, tenant, function) (berth_function_failed_starts) > 0
         for: 5m

@@ -41,6 +41,8 @@ public final class BerthFrontEnd {
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         // Else it looks for a network card to name its channels by, and warns where there is none.
         System.getProperties().putIfAbsent("io.netty.machineId", "02:00:00:00:00:00");
+        // A peer could otherwise demand any number of handshakes on one connection.
+        System.getProperties().putIfAbsent("jdk.tls.rejectClientInitiatedRenegotiation", "true");
         DriverSetup.readOnlyReadableSockets();
         try {
             exitCode = run(FrontEndSettings.load(Path.of(args[0]), log), log);

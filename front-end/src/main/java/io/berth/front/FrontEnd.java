@@ -2,13 +2,16 @@ package io.berth.front;
 
 import io.berth.client.transport.KeyFinder;
 import io.berth.config.BackgroundThread;
+import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.KeyGate;
 import io.berth.front.access.LoopbackGate;
+import io.berth.front.access.ServerCertificate;
 import io.berth.front.cell.CellClients;
 import io.berth.front.control.ControlPlane;
+import io.berth.front.http.AccessLog;
 import io.berth.front.http.Gate;
 import io.berth.front.http.HttpServer;
 import io.berth.front.http.Routes;
@@ -28,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
 
 /** A running front end: its routes, its server and its clients of the cell. */
 public final class FrontEnd implements Monitored, AutoCloseable {
@@ -36,6 +40,13 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private final FrontEndSettings settings;
     private final Consumer<String> log;
+
+    /** Null without TLS. */
+    private final ServerCertificate certificate;
+
+    /** Null unless it is configured. */
+    private final AccessLog accessLog;
+
     private final CellClients cell;
     private final ControlPlane control;
     private final HttpServer server;
@@ -44,6 +55,12 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private FrontEnd(final FrontEndSettings settings, final Consumer<String> log) {
         this.settings = settings;
         this.log = log;
+        certificate =
+                settings.tlsCertificate() == null
+                        ? null
+                        : new ServerCertificate(
+                                settings.tlsCertificate(), settings.tlsKey(), Clock.systemUTC());
+        accessLog = settings.accessLog() == null ? null : openAccessLog();
         cell = new CellClients(settings.ingress(), log);
         control = new ControlPlane(cell);
         nameTenants();
@@ -53,6 +70,25 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         : new KeyGate(settings.accessKeys(), Clock.systemUTC());
         server = new HttpServer(routes(), gate, settings.limits(), log);
         server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
+        if (certificate != null) {
+            server.requireTls(certificate::context);
+            log.accept(certificate.toString());
+        }
+        if (accessLog != null) {
+            server.logTo(accessLog);
+            accessLog.start();
+        }
+    }
+
+    private AccessLog openAccessLog() {
+        try {
+            return new AccessLog(settings.accessLog(), settings.accessLogBytes(), log);
+        } catch (final IOException ex) {
+            throw ProcessProperties.bad(
+                    FrontEndSettings.ACCESS_LOG,
+                    settings.accessLog().toString(),
+                    "a file in a directory that exists and that the front end's user can write");
+        }
     }
 
     private Routes routes() {
@@ -105,6 +141,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 settings.accessKeys().refresh(log);
                 nameTenants();
             }
+            if (certificate != null) {
+                certificate.refresh(log);
+            }
         }
     }
 
@@ -135,6 +174,28 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         server.collect(samples);
         samples.add(
                 "berth_front_ready", "Whether the cell answers it", whyNotReady() == null ? 1 : 0);
+        if (settings.accessKeys() != null) {
+            addFault(samples, "access-keys", settings.accessKeys().isFaulty());
+        }
+        if (certificate != null) {
+            addFault(samples, "certificate", certificate.isFaulty());
+            samples.add(
+                    "berth_front_certificate_expiry_timestamp_seconds",
+                    "When the TLS certificate in use expires",
+                    certificate.expires().getEpochSecond());
+        }
+        if (accessLog != null) {
+            accessLog.collect(samples);
+        }
+    }
+
+    private static void addFault(final Samples samples, final String file, final boolean isFaulty) {
+        samples.add(
+                "berth_front_file_faulty",
+                "Whether a file that is reloaded has an error",
+                isFaulty ? 1 : 0,
+                "file",
+                file);
     }
 
     /**
@@ -150,5 +211,6 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         cell.close();
         server.drain(LAST_ANSWERS_NS);
         server.close();
+        CloseHelper.close(accessLog);
     }
 }

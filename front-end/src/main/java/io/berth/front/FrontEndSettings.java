@@ -23,6 +23,9 @@ import java.util.function.Consumer;
  * @param accessKeys null: there are none, and it serves this host alone.
  * @param calls what every call is allowed.
  * @param drainNs time for requests to be answered after SIGTERM.
+ * @param tlsCertificate null: it serves plain HTTP.
+ * @param tlsKey the file of the certificate, unless another is named.
+ * @param accessLog null: there is none.
  */
 public record FrontEndSettings(
         InetSocketAddress address,
@@ -31,11 +34,18 @@ public record FrontEndSettings(
         AccessKeys accessKeys,
         HttpLimits limits,
         InvokeOptions calls,
-        long drainNs) {
+        long drainNs,
+        Path tlsCertificate,
+        Path tlsKey,
+        Path accessLog,
+        long accessLogBytes) {
     public static final String INGRESS = "berth.cluster.ingress";
     public static final String KEY = "berth.front.key";
     public static final String ACCESS_KEYS = "berth.front.access.keys";
     public static final String DRAIN = "berth.front.drain";
+    public static final String TLS_CERTIFICATE = "berth.front.tls.certificate";
+    public static final String TLS_KEY = "berth.front.tls.key";
+    public static final String ACCESS_LOG = "berth.front.access.log";
     public static final int DEFAULT_PORT = 9_000;
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -52,6 +62,12 @@ public record FrontEndSettings(
     public static FrontEndSettings load(final Path file, final Consumer<String> warnings) {
         final ProcessProperties properties = ProcessProperties.load(file);
         final Path accessKeys = properties.path(ACCESS_KEYS);
+        final Path tlsKey = properties.path(TLS_KEY);
+        final Path certificate =
+                tlsKey == null
+                        ? properties.path(TLS_CERTIFICATE)
+                        : properties.requiredPath(
+                                TLS_CERTIFICATE, "the PEM file of the certificate for " + TLS_KEY);
         final FrontEndSettings settings =
                 new FrontEndSettings(
                         address(properties),
@@ -72,7 +88,12 @@ public record FrontEndSettings(
                                 properties.durationNs(
                                         "berth.front.idle.timeout", 120 * SECOND, SECOND, DAY)),
                         calls(properties),
-                        properties.durationNs(DRAIN, 60 * SECOND, 0, DAY));
+                        properties.durationNs(DRAIN, 60 * SECOND, 0, DAY),
+                        certificate,
+                        tlsKey == null ? certificate : tlsKey,
+                        properties.path(ACCESS_LOG),
+                        properties.size(
+                                "berth.front.access.log.size", 256 << 20, 1 << 20, 1L << 40));
         properties.refuseUnknown("berth.");
         properties.warnings().forEach(warnings);
         if (accessKeys == null && !settings.address.getAddress().isLoopbackAddress()) {
@@ -135,7 +156,7 @@ public record FrontEndSettings(
 
     /** Where it is reached, such as {@code http://127.0.0.1:9000}. */
     public String url() {
-        return "http://"
+        return (tlsCertificate == null ? "http://" : "https://")
                 + NetUtil.toSocketAddressString(address.getHostString(), address.getPort());
     }
 }

@@ -16,9 +16,15 @@ final class HealthRoutes {
     private HealthRoutes() {}
 
     static void add(final Routes routes, final Monitored process) {
-        routes.add("GET", "/live", request -> judge("live", process.whyNotLive())).open();
-        routes.add("GET", "/ready", request -> judge("ready", process.whyNotReady())).open();
-        routes.addWithOwnThread("GET", "/metrics", request -> metrics(process)).open();
+        routes.add("GET", "/live", request -> judge("live", process.whyNotLive()))
+                .open()
+                .allowsPlainText();
+        routes.add("GET", "/ready", request -> judge("ready", process.whyNotReady()))
+                .open()
+                .allowsPlainText();
+        routes.addWithOwnThread("GET", "/metrics", request -> metrics(process))
+                .open()
+                .allowsPlainText();
     }
 
     private static CompletableFuture<Response> judge(final String what, final String whyNot) {

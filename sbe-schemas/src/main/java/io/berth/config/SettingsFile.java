@@ -49,7 +49,13 @@ public final class SettingsFile {
      */
     public static Map<String, String> read(final Path path, final Consumer<String> warnings)
             throws IOException {
-        final SettingsFile file = new SettingsFile(TextFile.lines(path, 1 << 20));
+        return read(TextFile.lines(path, 1 << 20), warnings);
+    }
+
+    /** As {@link #read(Path, Consumer)}, for lines that have been read already. */
+    public static Map<String, String> read(
+            final List<String> lines, final Consumer<String> warnings) {
+        final SettingsFile file = new SettingsFile(lines);
         file.warnings.forEach(warnings);
         final Map<String, String> values = new LinkedHashMap<>();
         file.entries.forEach(

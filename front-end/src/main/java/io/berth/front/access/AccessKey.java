@@ -4,8 +4,27 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
 
-/** What a client of Lambda's API signs with, and the tenant that it names. */
-public record AccessKey(String id, String tenant, String secret) {
+/**
+ * What a client of Lambda's API signs with, and the tenant that it names.
+ *
+ * @param isInvokeOnly whether it can only invoke functions.
+ * @param expires the first instant at which it is no longer valid; null if it does not expire.
+ */
+public record AccessKey(
+        String id, String tenant, String secret, boolean isInvokeOnly, Instant expires) {
+    /** A key without restrictions. */
+    public AccessKey(final String id, final String tenant, final String secret) {
+        this(id, tenant, secret, false, null);
+    }
+
+    public boolean isExpired(final Instant now) {
+        return expires != null && !now.isBefore(expires);
+    }
+
+    AccessKey restricted(final boolean invokeOnly, final Instant until) {
+        return new AccessKey(id, tenant, secret, invokeOnly, until);
+    }
+
     /** A new one, of the lengths that AWS has. */
     static AccessKey random(final String tenant) {
         final byte[] bytes = new byte[28];

@@ -35,10 +35,12 @@ public final class KeyGate implements Gate {
         if (request.route().isOpen()) {
             final Signature signature = Signature.parse(request.header("Authorization"));
             final AccessKey key = signature == null ? null : keys.find(signature.keyId());
-            return key == null ? Shares.NO_TENANT : key.tenant();
+            return key == null || key.isExpired(clock.instant()) ? Shares.NO_TENANT : key.tenant();
         }
         final Caller ofPage = byTicket(request);
-        return ofPage == null ? keyOf(signatureOf(request).keyId()).tenant() : ofPage.tenant();
+        return ofPage == null
+                ? keyOf(request, signatureOf(request).keyId()).tenant()
+                : ofPage.tenant();
     }
 
     @Override
@@ -48,7 +50,7 @@ public final class KeyGate implements Gate {
             return ofPage;
         }
         final Signature signature = signatureOf(request);
-        final AccessKey key = keyOf(signature.keyId());
+        final AccessKey key = keyOf(request, signature.keyId());
         checkTime(request.headers().get(Signature.DATE, ""), signature.day());
         if (!signature.service().equals("lambda")) {
             throw invalid("The credential must be scoped to the service 'lambda'.");
@@ -69,7 +71,7 @@ public final class KeyGate implements Gate {
         if (!ticket.matches()) {
             return null;
         }
-        final AccessKey key = keyOf(ticket.group(2));
+        final AccessKey key = keyOf(request, ticket.group(2));
         final Instant until = Instant.ofEpochSecond(Long.parseLong(ticket.group(3)));
         if (!Hashes.areEqual(key.ticket(until), ticket.group(1))
                 || clock.instant().isAfter(until)) {
@@ -98,13 +100,25 @@ public final class KeyGate implements Gate {
         return signature;
     }
 
-    private AccessKey keyOf(final String id) {
+    /** Returns the key if it exists and may be used for this request. */
+    private AccessKey keyOf(final Request request, final String id) {
         final AccessKey key = keys.find(id);
         if (key == null) {
             throw new LambdaError(
                     403,
                     "UnrecognizedClientException",
                     "This front end does not know the access key; 'berth front-end add-key' makes one.");
+        }
+        if (key.expires() != null && key.isExpired(clock.instant())) {
+            throw new LambdaError(
+                    403,
+                    "ExpiredTokenException",
+                    "The access key expired at "
+                            + key.expires()
+                            + "; 'berth front-end add-key' makes a new one.");
+        }
+        if (key.isInvokeOnly() && !request.route().isInvocation()) {
+            throw LambdaError.denied("This access key can only invoke functions.");
         }
         return key;
     }

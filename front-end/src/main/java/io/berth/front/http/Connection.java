@@ -35,7 +35,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 
 /**
  * One connection: a request at a time, answered in order. To close it ends no call: the peer may
@@ -67,6 +69,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private State state = State.IDLE;
     private Future<?> timer;
     private long waitsForPeerSinceNs;
+    private boolean hasTls;
     private boolean isLast;
     private boolean isOldHttp;
 
@@ -102,6 +105,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         waitForPeer();
         watch();
         traffic.touchUnclaimed(channel);
+    }
+
+    void onTls() {
+        hasTls = true;
     }
 
     private boolean isPaused() {
@@ -180,7 +187,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (part instanceof final HttpRequest head) {
             beganNs = System.nanoTime();
             account = traffic.withoutTenant;
-            request = dispatcher.route(head, (InetSocketAddress) channel.remoteAddress());
+            request = dispatcher.route(head, (InetSocketAddress) channel.remoteAddress(), hasTls);
         }
         if (part.decoderResult().isFailure()) {
             throw LambdaError.invalidContent(
@@ -296,8 +303,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void send(final Response response) {
         sending = response;
-        traffic.onAnswer(response.status(), System.nanoTime() - beganNs);
+        final long tookNs = System.nanoTime() - beganNs;
+        traffic.onAnswer(response.status(), tookNs);
         final HttpResponse head = headOf(response);
+        dispatcher.onResponse(request, response, tookNs);
         final boolean hasBody = !request.method().equals("HEAD");
         request = null;
         if (!channel.isActive()) {
@@ -312,8 +321,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             write(head, this::pull);
         } else if (response.body().length > SLICE) {
             write(head, () -> writeSlices(response.body(), 0, this::endBody));
-        } else if (head.status() == HttpResponseStatus.OK) {
-            // The encoder has special rules only for other statuses.
+        } else if (head.status() == HttpResponseStatus.OK && !hasTls) {
+            // This bypasses the pipeline. The encoder has special rules only for other statuses.
             waitForPeer();
             afterWrite(
                     ShortWrites.writeAndFlush(
@@ -470,7 +479,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
-        if (!(cause instanceof IOException)) {
+        // A failed TLS handshake is the peer's error, and anybody can cause one.
+        if (!(cause instanceof IOException
+                || cause.getCause() instanceof SSLException
+                || cause.getCause() instanceof RejectedExecutionException)) {
             dispatcher.tell("a connection", cause);
         }
         context.close();

@@ -16,14 +16,31 @@ final class Dispatcher {
     private final Consumer<String> log;
     private final TenantPool forLarge = new TenantPool("berth-front-large", HttpServer.THREADS);
 
+    private boolean requiresTls;
+    private AccessLog accessLog;
+
     Dispatcher(final Routes routes, final Gate gate, final Consumer<String> log) {
         this.routes = routes;
         this.gate = gate;
         this.log = log;
     }
 
-    Request route(final HttpRequest head, final InetSocketAddress peer) {
-        final Request request = new Request(head, peer, gate);
+    void requireTls() {
+        requiresTls = true;
+    }
+
+    void logTo(final AccessLog target) {
+        accessLog = target;
+    }
+
+    void onResponse(final Request request, final Response response, final long tookNs) {
+        if (accessLog != null) {
+            accessLog.add(request, response, tookNs);
+        }
+    }
+
+    Request route(final HttpRequest head, final InetSocketAddress peer, final boolean hasTls) {
+        final Request request = new Request(head, peer, hasTls, gate);
         request.routeBy(routes);
         return request;
     }
@@ -35,7 +52,11 @@ final class Dispatcher {
      *     Routes.Admission}.
      */
     CompletableFuture<String> admit(final Request request) {
-        request.chargeTo(gate.admit(request));
+        final String tenant = gate.admit(request);
+        if (requiresTls && !request.hasTls() && request.route().needsTls()) {
+            throw LambdaError.denied("This front end requires TLS: use https:// in its URL.");
+        }
+        request.chargeTo(tenant);
         final Routes.Admission admission = request.route().admission();
         try {
             return admission == null ? null : admission.tenantOf(request);

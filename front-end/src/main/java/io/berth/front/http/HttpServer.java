@@ -17,12 +17,17 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Serves routes over HTTP/1.1, with a thread for every two processors. */
 public final class HttpServer implements AutoCloseable {
@@ -44,6 +49,8 @@ public final class HttpServer implements AutoCloseable {
     private final HttpLimits limits;
     final Traffic traffic;
     private final Dispatcher dispatcher;
+    private Supplier<SslContext> tls;
+    private ExecutorService handshakes;
     private Channel listener;
 
     /**
@@ -57,6 +64,31 @@ public final class HttpServer implements AutoCloseable {
         this.limits = limits;
         traffic = new Traffic(limits);
         dispatcher = new Dispatcher(routes, gate, log);
+    }
+
+    /**
+     * Requires TLS for all routes but those that {@link Route#allowsPlainText allow plain text}.
+     * Call it before {@link #listen}.
+     *
+     * @param context is asked for each new connection.
+     */
+    public void requireTls(final Supplier<SslContext> context) {
+        tls = context;
+        // A handshake that finds the queue full closes its connection.
+        handshakes =
+                new ThreadPoolExecutor(
+                        THREADS,
+                        THREADS,
+                        0,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(2 * limits.connections() + Traffic.MIN_UNCLAIMED),
+                        new DefaultThreadFactory("berth-front-tls", true));
+        dispatcher.requireTls();
+    }
+
+    /** Has each response logged. Call it before {@link #listen}. */
+    public void logTo(final AccessLog accessLog) {
+        dispatcher.logTo(accessLog);
     }
 
     /**
@@ -97,11 +129,11 @@ public final class HttpServer implements AutoCloseable {
 
     private void accept(final Channel channel) {
         connections.add(channel);
-        channel.pipeline()
-                .addLast(
-                        new RequestDecoder(),
-                        new HttpResponseEncoder(),
-                        new Connection(dispatcher, traffic, limits));
+        final Connection connection = new Connection(dispatcher, traffic, limits);
+        if (tls != null) {
+            channel.pipeline().addLast(new TlsDetector(tls.get(), handshakes, connection::onTls));
+        }
+        channel.pipeline().addLast(new RequestDecoder(), new HttpResponseEncoder(), connection);
     }
 
     /**
@@ -132,5 +164,8 @@ public final class HttpServer implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        if (handshakes != null) {
+            handshakes.shutdownNow();
+        }
     }
 }

@@ -37,6 +37,7 @@ public final class Request {
     private final HttpRequest head;
     private final QueryStringDecoder uri;
     private final InetSocketAddress peer;
+    private final boolean hasTls;
     private final Gate gate;
     private final String id;
     private Route route;
@@ -46,7 +47,12 @@ public final class Request {
     private Caller caller;
     private String chargedTenant = Shares.NO_TENANT;
 
-    Request(final HttpRequest head, final InetSocketAddress peer, final Gate gate) {
+    Request(
+            final HttpRequest head,
+            final InetSocketAddress peer,
+            final boolean hasTls,
+            final Gate gate) {
+        this.hasTls = hasTls;
         this.head = head;
         this.peer = peer;
         this.gate = gate;
@@ -183,7 +189,7 @@ public final class Request {
 
     /** Where the peer has reached the front end, such as {@code http://localhost:9000}. */
     public String baseUrl() {
-        return ("https".equals(header("X-Forwarded-Proto")) ? "https://" : "http://")
+        return (hasTls || "https".equals(header("X-Forwarded-Proto")) ? "https://" : "http://")
                 + headers().get("Host", "localhost");
     }
 
@@ -212,5 +218,14 @@ public final class Request {
 
     void chargeTo(final String tenant) {
         chargedTenant = tenant;
+    }
+
+    boolean hasTls() {
+        return hasTls;
+    }
+
+    /** Returns the caller if it has been identified, else null. */
+    Caller knownCaller() {
+        return caller;
     }
 }

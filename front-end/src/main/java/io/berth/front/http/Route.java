@@ -17,6 +17,7 @@ public final class Route {
     private Routes.Admission admission;
     private int maxBody = 1 << 20;
     private boolean isOpen;
+    private boolean needsTls = true;
     private boolean isForPage;
     private boolean runsFunction;
 
@@ -47,6 +48,16 @@ public final class Route {
         return this;
     }
 
+    /** Is served without TLS too, on a server that has it. Only for routes that carry no secret. */
+    public Route allowsPlainText() {
+        needsTls = false;
+        return this;
+    }
+
+    boolean needsTls() {
+        return needsTls;
+    }
+
     /** Takes the ticket of the page in place of a signature, too. */
     public Route forPage() {
         isForPage = true;
@@ -72,6 +83,11 @@ public final class Route {
 
     public boolean isOpen() {
         return isOpen;
+    }
+
+    /** Returns whether it was marked with {@link #runsFunction}. */
+    public boolean isInvocation() {
+        return runsFunction;
     }
 
     public boolean isForPage() {

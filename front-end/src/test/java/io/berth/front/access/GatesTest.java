@@ -51,6 +51,8 @@ class GatesTest {
                                         .getBytes(UTF_8));
         routes.addBlocking("*", "/api/*", who);
         routes.addBlocking("*", "/page", who).forPage();
+        routes.addBlocking("*", "/invoke", who).runsFunction();
+        routes.addBlocking("*", "/url", who).runsFunction().open();
         routes.addBlocking("*", "/closed", request -> Response.empty(204));
         routes.addBlocking("*", "/open", request -> Response.empty(204)).open();
         served = new Served(routes, gate, Served.ROOMY);
@@ -218,5 +220,34 @@ class GatesTest {
         final String headers = "Host: " + host + (origin == null ? "" : "\r\nOrigin: " + origin);
         assertEquals(closed, served.ask("POST /closed", "", headers).status());
         assertEquals(open, served.ask("POST /open", "", headers).status());
+    }
+
+    @Test
+    void shouldLetAnInvokeOnlyKeyDoNothingElse() throws IOException {
+        serveWithKey();
+        final AccessKey key = keys.add("shop", true, null);
+
+        assertEquals("200 shop in eu-west-1", answerTo(signed(key, 0, "lambda", "/invoke", true)));
+        assertEquals("200 shop in eu-west-1", answerTo(signed(key, 0, "lambda", "/url", true)));
+        assertEquals(DENIED, answerTo(signed(key, 0, "lambda")));
+        assertEquals(
+                DENIED,
+                served.ask("GET /page", "", "Authorization: Bearer " + key.ticket(NOW)).summary());
+    }
+
+    @Test
+    void shouldRefuseAKeyAndItsLinksOnceItHasExpired() throws IOException {
+        serveWithKey();
+        final String expired = "403 ExpiredTokenException";
+        final AccessKey key = keys.add("shop", false, NOW);
+
+        assertEquals(
+                "200 shop in eu-west-1",
+                answerTo(signed(keys.add("shop", false, NOW.plusSeconds(1)), 0, "lambda")));
+        assertEquals(expired, answerTo(signed(key, -10, "lambda")));
+        assertEquals(expired, answerTo(signed(key, -10, "lambda", "/url", true)));
+        assertEquals(
+                expired,
+                served.ask("GET /page", "", "Authorization: Bearer " + key.ticket(NOW)).summary());
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** A client that says exactly the bytes that a test wants. */
 public final class Peer implements AutoCloseable {
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final InputStream in;
 
     public record Answer(int status, Map<String, String> headers, String body) {
@@ -26,7 +26,8 @@ public final class Peer implements AutoCloseable {
         }
     }
 
-    Peer(final int port) throws IOException {
+    Peer(final Socket socket, final int port) throws IOException {
+        this.socket = socket;
         socket.setReceiveBufferSize(64 << 10);
         socket.setSoTimeout(30_000);
         socket.connect(new InetSocketAddress("127.0.0.1", port));

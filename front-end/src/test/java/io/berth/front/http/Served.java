@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.SocketFactory;
 import org.agrona.CloseHelper;
 
 /** A server on a free port of loopback, and its peers. */
@@ -20,12 +22,26 @@ public final class Served implements AutoCloseable {
 
     public Served(final Routes routes, final Gate gate, final HttpLimits limits)
             throws IOException {
+        this(routes, gate, limits, any -> {});
+    }
+
+    Served(
+            final Routes routes,
+            final Gate gate,
+            final HttpLimits limits,
+            final Consumer<HttpServer> setUp)
+            throws IOException {
         server = new HttpServer(routes, gate, limits, log::add);
+        setUp.accept(server);
         port = server.listen(new InetSocketAddress("127.0.0.1", 0));
     }
 
     public Peer connect() throws IOException {
-        final Peer peer = new Peer(port);
+        return connect(SocketFactory.getDefault());
+    }
+
+    Peer connect(final SocketFactory sockets) throws IOException {
+        final Peer peer = new Peer(sockets.createSocket(), port);
         peers.add(peer);
         return peer;
     }

@@ -73,7 +73,17 @@ public final class LocalFrontEnds {
 
     /** Where front end {@code index} was started last, such as {@code http://127.0.0.1:9000}. */
     public String url(final int index) {
-        return "http://" + processes.get(index).httpAddress();
+        final LocalProcess process = processes.get(index);
+        return (hasTls(process) ? "https://" : "http://") + process.httpAddress();
+    }
+
+    private static boolean hasTls(final LocalProcess process) {
+        try {
+            return ProcessProperties.load(file(process)).text(FrontEndSettings.TLS_CERTIFICATE)
+                    != null;
+        } catch (final ConfigurationException unreadable) {
+            return false;
+        }
     }
 
     /** The file of their access keys; null: they have none. */

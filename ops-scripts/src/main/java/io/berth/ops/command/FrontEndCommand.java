@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -165,6 +166,20 @@ public final class FrontEndCommand {
                 "To withdraw a key, delete its line in the file of access keys."
             })
     static final class AddKeyCommand extends AccessCommand {
+        @Option(
+                names = "--invoke-only",
+                description =
+                        "The key can invoke the tenant's functions, but not read or change them.")
+        private boolean isInvokeOnly;
+
+        @Option(
+                names = "--expires",
+                paramLabel = "WHEN",
+                converter = ExpiryConverter.class,
+                description =
+                        "When the key stops working: 90d, 12h, 2030-01-31 (at 00:00 UTC) or 2030-01-31T12:00:00Z (default: never).")
+        private Instant expires;
+
         @Override
         void handle(final Path file, final FrontEndSettings settings) throws IOException {
             final boolean isFirst = settings.accessKeys() == null;
@@ -172,7 +187,7 @@ public final class FrontEndCommand {
                     isFirst
                             ? AccessKeys.loadOrMake(file.resolveSibling(AccessKeys.FILE_NAME))
                             : settings.accessKeys();
-            final AccessKey key = keys.add(tenant);
+            final AccessKey key = keys.add(tenant, isInvokeOnly, expires);
             if (isFirst) {
                 final HostSettings changed = new HostSettings(file);
                 changed.set(FrontEndSettings.ACCESS_KEYS, keys.file(), null);
@@ -186,6 +201,7 @@ public final class FrontEndCommand {
                     .println(
                             "added to "
                                     + keys.file()
+                                    + (expires == null ? "" : ", valid until " + expires)
                                     + (isFirst
                                             ? "; restart the front end: until then it asks for no key"
                                             : "; the front end reads it within a second"));
@@ -220,13 +236,18 @@ public final class FrontEndCommand {
         private String ticket(final AccessKeys keys) {
             return keys.all().stream()
                     .filter(key -> key.tenant().equals(tenant))
-                    .findFirst()
+                    .filter(key -> !key.isInvokeOnly() && !key.isExpired(Instant.now()))
+                    // A link ends with its key.
+                    .min(
+                            Comparator.comparing(
+                                    AccessKey::expires,
+                                    Comparator.nullsFirst(Comparator.reverseOrder())))
                     .orElseThrow(
                             () ->
                                     new UserError(
                                             "tenant "
                                                     + tenant
-                                                    + " has no access key: 'berth front-end add-key' makes one"))
+                                                    + " has no access key that allows the page: 'berth front-end add-key' makes one"))
                     .ticket(Instant.now().plus(valid));
         }
     }

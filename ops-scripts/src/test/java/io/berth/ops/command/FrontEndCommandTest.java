@@ -14,6 +14,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,5 +82,21 @@ class FrontEndCommandTest {
             assertTrue(said.contains("is in use"), said);
             assertEquals(List.of(), List.of(directory.toFile().list()));
         }
+    }
+
+    @Test
+    void shouldAddRestrictedKeysAndMakeNoLinkFromAnInvokeOnlyKey() {
+        frontEnd(0, "init --nodes 127.0.0.1 --http 9123 --data " + directory.resolve("data"));
+        assertTrue(frontEnd(2, "add-key --expires 2020-01-31").contains("not in the future"));
+        assertTrue(frontEnd(2, "add-key --expires soon").contains("such as 12h or 90d"));
+        frontEnd(0, "add-key --invoke-only --expires 2999-01-31");
+        assertTrue(frontEnd(2, "link").contains("has no access key"));
+        frontEnd(0, "add-key --expires 90d");
+
+        final List<AccessKey> keys = FrontEndSettings.load(file(), line -> {}).accessKeys().all();
+        assertEquals(List.of(true, false), keys.stream().map(AccessKey::isInvokeOnly).toList());
+        assertEquals(Instant.parse("2999-01-31T00:00:00Z"), keys.get(0).expires());
+        assertEquals(89, Duration.between(Instant.now(), keys.get(1).expires()).toDays());
+        assertTrue(frontEnd(0, "link").contains(keys.get(1).id()));
     }
 }

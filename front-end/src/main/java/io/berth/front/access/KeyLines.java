@@ -1,0 +1,143 @@
+package io.berth.front.access;
+
+import io.berth.config.SettingsFile;
+import io.berth.wire.NameText;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The format of a file of access keys. Each line is read by itself, so a wrong line grants nothing
+ * and affects no other.
+ *
+ * <p>The line of a restricted key begins with {@code !restricted(…)}. Version 0.2 takes it for a
+ * comment, so it still opens the file and does not know the key.
+ */
+final class KeyLines {
+    private static final Pattern ID = Pattern.compile("[\\w-]{1,128}");
+    private static final Pattern VALUE = Pattern.compile("([^/\uFFFD]+?) */ *([!-~]{16,128})");
+    private static final Pattern RESTRICTED =
+            Pattern.compile("(?i)!restricted\\s*\\(([^)]*)\\)(.*)");
+    private static final String INVOKE_ONLY = "invoke-only";
+    private static final String EXPIRES = "expires=";
+
+    /** By ID, in the order of the file. */
+    final Map<String, AccessKey> keys = new LinkedHashMap<>();
+
+    /** They quote nothing, because any part of a wrong line may be a secret. */
+    final List<String> problems = new ArrayList<>();
+
+    private final Set<String> ambiguous = new HashSet<>();
+
+    KeyLines(final List<String> lines) {
+        for (int i = 0; i < lines.size(); i++) {
+            final int number = i + 1;
+            final String line = lines.get(i).strip();
+            final Matcher restricted = RESTRICTED.matcher(line);
+            if (restricted.matches()) {
+                addRestricted(number, restricted.group(1), restricted.group(2));
+            } else if (!line.startsWith("#") && !line.startsWith("!")) {
+                while (isContinued(lines.get(i)) && i + 1 < lines.size()) {
+                    i++;
+                }
+                add(number, lines.subList(number - 1, i + 1), false, null);
+            }
+        }
+        keys.keySet().removeAll(ambiguous);
+    }
+
+    private static boolean isContinued(final String line) {
+        return line.strip().replace("\\\\", "").endsWith("\\");
+    }
+
+    private void addRestricted(final int number, final String restrictions, final String setting) {
+        boolean isInvokeOnly = false;
+        Instant expires = null;
+        for (final String written : restrictions.split(",", -1)) {
+            final String restriction = written.replaceAll("\\s", "").toLowerCase(Locale.ROOT);
+            if (restriction.equals(INVOKE_ONLY)) {
+                isInvokeOnly = true;
+                continue;
+            }
+            expires =
+                    restriction.startsWith(EXPIRES)
+                            ? parseTime(restriction.substring(EXPIRES.length()))
+                            : null;
+            if (expires == null) {
+                problems.add(
+                        "line "
+                                + number
+                                + " has a restriction other than 'invoke-only' or 'expires=2030-01-31T12:00:00Z'");
+                return;
+            }
+        }
+        add(number, List.of(setting), isInvokeOnly, expires);
+    }
+
+    /** Reads a time with an offset, or a date, which begins in UTC. Returns null for other text. */
+    static Instant parseTime(final String text) {
+        try {
+            return text.contains(":")
+                    ? OffsetDateTime.parse(text).toInstant()
+                    : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
+        } catch (final DateTimeParseException ex) {
+            return null;
+        }
+    }
+
+    private void add(
+            final int number,
+            final List<String> setting,
+            final boolean isInvokeOnly,
+            final Instant expires) {
+        for (final Map.Entry<String, String> entry :
+                SettingsFile.read(setting, twice -> {}).entrySet()) {
+            final String id = entry.getKey();
+            final Matcher value = VALUE.matcher(entry.getValue());
+            if (!ID.matcher(id).matches()
+                    || !value.matches()
+                    || !NameText.isPossible(value.group(1))) {
+                problems.add(
+                        "line "
+                                + number
+                                + " is not 'ID = TENANT/SECRET' with a secret of 16 to 128 characters");
+                continue;
+            }
+            final AccessKey key =
+                    new AccessKey(id, value.group(1), value.group(2), isInvokeOnly, expires);
+            final AccessKey former = keys.put(id, key);
+            if (former != null && !former.equals(key)) {
+                ambiguous.add(id);
+                problems.add("line " + number + " repeats an ID, but an ID must stand once");
+            }
+        }
+    }
+
+    static String format(final AccessKey key) {
+        final StringJoiner restrictions =
+                new StringJoiner(", ", "!restricted(", ") ").setEmptyValue("");
+        if (key.isInvokeOnly()) {
+            restrictions.add(INVOKE_ONLY);
+        }
+        if (key.expires() != null) {
+            restrictions.add(EXPIRES + key.expires());
+        }
+        final String value = key.tenant().replace("\\", "\\\\") + '/' + key.secret();
+        return restrictions
+                + key.id()
+                + " = "
+                + (ID.matcher(key.tenant()).matches() ? value : '"' + value + '"');
+    }
+}

@@ -1,0 +1,133 @@
+package io.berth.front.access;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The certificates and the private key in the text of a PEM file. Keys may be in PKCS #8, or in the
+ * older forms for RSA (PKCS #1) and elliptic curves (SEC 1), which Java does not read by itself.
+ */
+final class PemFile {
+    private static final Pattern BLOCK =
+            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
+    private static final String PRIVATE_KEY = "PRIVATE KEY";
+    private static final int SEQUENCE = 0x30;
+    private static final int OCTET_STRING = 0x04;
+    private static final int LONG_LENGTH = 0x80;
+    private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
+
+    private final String text;
+    private final List<MatchResult> blocks;
+
+    PemFile(final String text) {
+        this.text = text;
+        blocks = BLOCK.matcher(text).results().toList();
+    }
+
+    /** Returns false if a block has no end, as while the file is being written. */
+    boolean isComplete() {
+        return text.split("-----BEGIN ", -1).length - 1 == blocks.size();
+    }
+
+    List<X509Certificate> certificates() throws GeneralSecurityException {
+        final CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        final List<X509Certificate> certificates = new ArrayList<>();
+        for (final MatchResult block : blocks) {
+            if (block.group(1).equals("CERTIFICATE")) {
+                certificates.add(
+                        (X509Certificate)
+                                factory.generateCertificate(
+                                        new ByteArrayInputStream(bytes(block))));
+            }
+        }
+        return certificates;
+    }
+
+    boolean hasKey() {
+        return keyBlock() != null;
+    }
+
+    boolean isKeyEncrypted() {
+        return keyBlock().group(1).startsWith("ENCRYPTED")
+                || keyBlock().group(2).contains("Proc-Type:");
+    }
+
+    /** Reads the key as one of the same algorithm as the public key. */
+    PrivateKey keyLike(final PublicKey publicKey) throws GeneralSecurityException {
+        final MatchResult block = keyBlock();
+        final byte[] pkcs8 =
+                block.group(1).equals(PRIVATE_KEY)
+                        ? bytes(block)
+                        : der(
+                                SEQUENCE,
+                                VERSION_0,
+                                algorithmOf(publicKey),
+                                der(OCTET_STRING, bytes(block)));
+        return KeyFactory.getInstance(publicKey.getAlgorithm())
+                .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+    }
+
+    private MatchResult keyBlock() {
+        return blocks.stream()
+                .filter(block -> block.group(1).endsWith(PRIVATE_KEY))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static byte[] bytes(final MatchResult block) throws GeneralSecurityException {
+        try {
+            return Base64.getMimeDecoder().decode(block.group(2));
+        } catch (final IllegalArgumentException ex) {
+            throw new GeneralSecurityException("a block is not in base64", ex);
+        }
+    }
+
+    /** Returns the AlgorithmIdentifier, which is the first element of an encoded public key. */
+    private static byte[] algorithmOf(final PublicKey key) {
+        final ByteBuffer encoded = ByteBuffer.wrap(key.getEncoded());
+        readHeader(encoded);
+        final int start = encoded.position();
+        final int length = readHeader(encoded);
+        return Arrays.copyOfRange(encoded.array(), start, encoded.position() + length);
+    }
+
+    /** Skips the tag and the length of a DER element, and returns the length. */
+    private static int readHeader(final ByteBuffer der) {
+        der.get();
+        final int first = Byte.toUnsignedInt(der.get());
+        int length = first < LONG_LENGTH ? first : 0;
+        for (int i = LONG_LENGTH; i < first; i++) {
+            length = length << Byte.SIZE | Byte.toUnsignedInt(der.get());
+        }
+        return length;
+    }
+
+    private static byte[] der(final int tag, final byte[]... parts) {
+        final int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(tag);
+        if (length >= 1 << Byte.SIZE) {
+            out.write(LONG_LENGTH | 2);
+            out.write(length >> Byte.SIZE);
+        } else if (length >= LONG_LENGTH) {
+            out.write(LONG_LENGTH | 1);
+        }
+        out.write(length);
+        Arrays.stream(parts).forEach(out::writeBytes);
+        return out.toByteArray();
+    }
+}

@@ -1,0 +1,190 @@
+package io.berth.front.access;
+
+import io.berth.config.ConfigurationException;
+import io.berth.config.TextFile;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+
+/** The TLS certificate of a front end, which follows its PEM files. Safe from any thread. */
+public final class ServerCertificate {
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final Path certificateFile;
+    private final Path keyFile;
+    private final Clock clock;
+    private volatile Loaded current;
+    private volatile String problem;
+
+    private record Loaded(List<String> texts, SslContext context, Instant expires) {}
+
+    /**
+     * Accepts a certificate that has expired, since there is no other to serve.
+     *
+     * @param keyFile may be the file of the certificate.
+     * @throws ConfigurationException with one line if the files can't be used.
+     */
+    public ServerCertificate(final Path certificateFile, final Path keyFile, final Clock clock) {
+        this.certificateFile = certificateFile;
+        this.keyFile = keyFile;
+        this.clock = clock;
+        current = load(readFiles());
+    }
+
+    /** Returns the context for a new connection. */
+    public SslContext context() {
+        return current.context;
+    }
+
+    public Instant expires() {
+        return current.expires;
+    }
+
+    /** Returns whether the last {@link #refresh} found files that it could not use. */
+    public boolean isFaulty() {
+        return problem != null;
+    }
+
+    /** Reads the files again. While they can't be used, the former certificate stays. */
+    public synchronized void refresh(final Consumer<String> log) {
+        try {
+            final List<String> texts = readFiles();
+            final boolean hasChanged = !texts.equals(current.texts);
+            if (hasChanged) {
+                final Loaded next = load(texts);
+                if (next.expires.isBefore(clock.instant())) {
+                    throw bad(certificateFile, "expired at " + next.expires + ": renew it");
+                }
+                current = next;
+            }
+            if (hasChanged || problem != null) {
+                log.accept(toString());
+            }
+            problem = null;
+        } catch (final ConfigurationException ex) {
+            if (!ex.getMessage().equals(problem)) {
+                problem = ex.getMessage();
+                log.accept(problem + "; the former certificate stays in use");
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the TLS certificate in "
+                + certificateFile
+                + (expires().isBefore(clock.instant()) ? " expired at " : " is valid until ")
+                + expires();
+    }
+
+    private List<String> readFiles() {
+        return List.of(read(certificateFile), read(keyFile));
+    }
+
+    private static String read(final Path file) {
+        try {
+            return String.join("\n", TextFile.lines(file, MAX_BYTES));
+        } catch (final NoSuchFileException ex) {
+            throw bad(file, "does not exist");
+        } catch (final AccessDeniedException ex) {
+            throw bad(file, "can't be read: give the front end's user access to it");
+        } catch (final CharacterCodingException ex) {
+            throw bad(file, "is not text: convert it to PEM");
+        } catch (final IOException ex) {
+            throw bad(file, "can't be read (" + ex.getMessage() + ")");
+        }
+    }
+
+    private Loaded load(final List<String> texts) {
+        final List<X509Certificate> chain = chainIn(new PemFile(texts.get(0)));
+        final PrivateKey key = keyIn(new PemFile(texts.get(1)), chain.get(0).getPublicKey());
+        try {
+            return new Loaded(
+                    texts,
+                    SslContextBuilder.forServer(key, chain).sslProvider(SslProvider.JDK).build(),
+                    chain.get(0).getNotAfter().toInstant());
+        } catch (final SSLException | IllegalArgumentException ex) {
+            throw bad(
+                    certificateFile,
+                    "can't be used ("
+                            + (ex.getCause() == null ? ex : ex.getCause()).getMessage()
+                            + "): it must hold the server's certificate and then its issuers, in order");
+        }
+    }
+
+    private List<X509Certificate> chainIn(final PemFile file) {
+        try {
+            final List<X509Certificate> chain = file.certificates();
+            if (chain.isEmpty() || !file.isComplete()) {
+                throw bad(
+                        certificateFile,
+                        "holds no complete certificate chain in PEM, such as certbot's fullchain.pem");
+            }
+            return chain;
+        } catch (final GeneralSecurityException ex) {
+            throw bad(certificateFile, "holds a damaged certificate (" + ex.getMessage() + ")");
+        }
+    }
+
+    private PrivateKey keyIn(final PemFile file, final PublicKey publicKey) {
+        if (!file.hasKey()) {
+            throw bad(
+                    keyFile,
+                    "holds no private key in PEM: set berth.front.tls.key to a file such as certbot's privkey.pem");
+        }
+        if (file.isKeyEncrypted()) {
+            throw bad(
+                    keyFile,
+                    "is encrypted: 'openssl pkey -in FILE -out NEW' removes the passphrase");
+        }
+        String cause = "";
+        try {
+            final PrivateKey key = file.keyLike(publicKey);
+            if (arePair(key, publicKey)) {
+                return key;
+            }
+        } catch (final GeneralSecurityException ex) {
+            cause = " (" + ex.getMessage() + ")";
+        }
+        throw bad(
+                keyFile,
+                "does not hold the key of the first certificate in " + certificateFile + cause);
+    }
+
+    /** Java would serve a certificate with any key, and every handshake would then fail. */
+    private static boolean arePair(final PrivateKey key, final PublicKey publicKey)
+            throws GeneralSecurityException {
+        final Signature signature =
+                Signature.getInstance(
+                        switch (key.getAlgorithm()) {
+                            case "RSA", "RSASSA-PSS" -> "SHA256withRSA";
+                            case "EC" -> "SHA256withECDSA";
+                            default -> key.getAlgorithm();
+                        });
+        signature.initSign(key);
+        signature.update(publicKey.getEncoded());
+        final byte[] signed = signature.sign();
+        signature.initVerify(publicKey);
+        signature.update(publicKey.getEncoded());
+        return signature.verify(signed);
+    }
+
+    private static ConfigurationException bad(final Path file, final String what) {
+        return new ConfigurationException("the TLS file " + file + " " + what);
+    }
+}

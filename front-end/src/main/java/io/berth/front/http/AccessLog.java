@@ -1,0 +1,216 @@
+package io.berth.front.http;
+
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.config.BackgroundThread;
+import io.berth.metrics.Samples;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Writes a line of JSON for each response, on a thread of its own. If the disk is slow or full,
+ * lines are dropped and counted: a request never waits for the log. Safe from any thread.
+ */
+public final class AccessLog implements AutoCloseable {
+    static final int MAX_WAITING = 16_384;
+
+    private static final int MAX_TEXT = 512;
+    private static final long PERIOD_MS = 100;
+    private static final long CLOSE_LIMIT_MS = 2_000;
+
+    /** Whoever knows the ID in a function URL can call it. */
+    private static final Pattern URL_ID = Pattern.compile("^(/+url/+[^/]+/+[^/]+/+)[^/]+");
+
+    /** With ASCII alone, no text of a user can steer a terminal or reorder a line. */
+    private static final ObjectWriter JSON =
+            Json.MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
+
+    private final Path file;
+    private final long maxBytes;
+    private final Consumer<String> log;
+    private final BlockingQueue<Entry> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final LongAdder dropped = new LongAdder();
+    private final BackgroundThread writer =
+            new BackgroundThread("berth-front-access-log", CLOSE_LIMIT_MS, this::run);
+    private boolean isFailing;
+
+    /** Holds no reference to a body. */
+    private record Entry(
+            long timeMs,
+            String source,
+            Caller caller,
+            String urlTenant,
+            String method,
+            String path,
+            int status,
+            String error,
+            int requestBytes,
+            int responseBytes,
+            long tookNs,
+            String requestId,
+            String userAgent) {}
+
+    /**
+     * @param maxBytes at this size the file gets the suffix {@code .1}, and a new one begins.
+     * @param log hears when writing fails.
+     * @throws IOException if the file can't be written.
+     */
+    public AccessLog(final Path file, final long maxBytes, final Consumer<String> log)
+            throws IOException {
+        this.file = file;
+        this.maxBytes = maxBytes;
+        this.log = log;
+        open().close();
+    }
+
+    /** Begins to write. */
+    public void start() {
+        writer.start();
+    }
+
+    void add(final Request request, final Response response, final long tookNs) {
+        final Entry entry =
+                new Entry(
+                        System.currentTimeMillis(),
+                        request.sourceIp(),
+                        request.knownCaller(),
+                        request.route().isInvocation() && request.route().isOpen()
+                                ? request.chargedTenant()
+                                : Shares.NO_TENANT,
+                        shorten(request.method()),
+                        shorten(request.rawPath()),
+                        response.status(),
+                        shorten(response.headers().get("x-amzn-ErrorType")),
+                        request.body().length,
+                        response.chunks() == null ? response.body().length : -1,
+                        tookNs,
+                        request.id(),
+                        shorten(request.header(HttpHeaderNames.USER_AGENT)));
+        if (!waiting.offer(entry)) {
+            dropped.increment();
+        }
+    }
+
+    private static String shorten(final String text) {
+        return text == null || text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT);
+    }
+
+    private void run() {
+        while (!writer.pause(PERIOD_MS)) {
+            flush();
+        }
+        flush();
+    }
+
+    /** Opens the file for each batch, so a file that logrotate has moved needs no signal. */
+    void flush() {
+        final List<Entry> batch = new ArrayList<>();
+        if (waiting.drainTo(batch) == 0) {
+            return;
+        }
+        try {
+            if (Files.isRegularFile(file) && Files.size(file) >= maxBytes) {
+                rotate();
+            }
+            try (OutputStream out = open()) {
+                for (final Entry entry : batch) {
+                    out.write(JSON.writeValueAsBytes(toJson(entry)));
+                    out.write('\n');
+                }
+            }
+            isFailing = false;
+        } catch (final IOException ex) {
+            dropped.add(batch.size());
+            if (!isFailing) {
+                log.accept(
+                        "the access log "
+                                + file
+                                + " can't be written, so its lines are dropped: "
+                                + ex);
+            }
+            isFailing = true;
+        }
+    }
+
+    private void rotate() throws IOException {
+        // A link, such as /dev/stdout, leads to a file that somebody else manages.
+        if (!Files.isSymbolicLink(file)) {
+            Files.move(
+                    file,
+                    file.resolveSibling(file.getFileName() + ".1"),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private OutputStream open() throws IOException {
+        return new BufferedOutputStream(
+                Channels.newOutputStream(
+                        Files.newByteChannel(
+                                file,
+                                Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+                                PosixFilePermissions.asFileAttribute(
+                                        PosixFilePermissions.fromString("rw-r-----")))));
+    }
+
+    private static ObjectNode toJson(final Entry entry) {
+        final Caller caller = entry.caller;
+        final String tenant = caller == null ? entry.urlTenant : caller.tenant();
+        return Json.object()
+                .put("time", Instant.ofEpochMilli(entry.timeMs).toString())
+                .put("source", entry.source)
+                .put("tenant", tenant.isEmpty() ? null : tenant)
+                .put(
+                        "accessKey",
+                        caller == null || caller.accessKeyId().isEmpty()
+                                ? null
+                                : caller.accessKeyId())
+                .put("method", entry.method)
+                .put("path", URL_ID.matcher(entry.path).replaceFirst("$1-"))
+                .put("status", entry.status)
+                .put("error", entry.error)
+                .put("requestBytes", entry.requestBytes)
+                .put(
+                        "responseBytes",
+                        entry.responseBytes < 0 ? null : Integer.valueOf(entry.responseBytes))
+                .put("durationUs", entry.tookNs / 1_000)
+                .put("requestId", entry.requestId)
+                .put("userAgent", entry.userAgent)
+                .removeNulls();
+    }
+
+    /** Adds its metrics. */
+    public void collect(final Samples samples) {
+        samples.add(
+                "berth_front_access_log_dropped_total",
+                "Lines that the access log has dropped",
+                dropped());
+    }
+
+    long dropped() {
+        return dropped.sum();
+    }
+
+    /** Writes the lines that still wait. */
+    @Override
+    public void close() {
+        writer.close();
+    }
+}

@@ -1,0 +1,32 @@
+package io.berth.front.http;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.OptionalSslHandler;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import java.util.concurrent.Executor;
+
+/**
+ * Starts TLS on a connection whose first bytes ask for it. Other connections stay open, so that
+ * health checks work and other requests can be told what is wrong.
+ */
+final class TlsDetector extends OptionalSslHandler {
+    private final Executor handshakes;
+    private final Runnable onTls;
+
+    /**
+     * @param handshakes runs their cryptography, which would hold up the event loop.
+     */
+    TlsDetector(final SslContext context, final Executor handshakes, final Runnable onTls) {
+        super(context);
+        this.handshakes = handshakes;
+        this.onTls = onTls;
+    }
+
+    @Override
+    protected SslHandler newSslHandler(
+            final ChannelHandlerContext channel, final SslContext context) {
+        onTls.run();
+        return context.newHandler(channel.alloc(), handshakes);
+    }
+}

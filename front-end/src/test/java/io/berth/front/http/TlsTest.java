@@ -1,0 +1,219 @@
+package io.berth.front.http;
+
+import static io.berth.front.http.Peer.request;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.berth.config.ConfigurationException;
+import io.berth.front.access.LoopbackGate;
+import io.berth.front.access.ServerCertificate;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The files are written by openssl. */
+@Timeout(60)
+class TlsTest {
+    private static final String OPENSSL = "/usr/bin/openssl";
+    private static final String ASK = request("GET /base", "", "Host: localhost");
+    private static final String SECURE = "200 https://localhost";
+
+    @TempDir static Path made;
+    @TempDir Path live;
+    private final List<String> log = new ArrayList<>();
+    private ServerCertificate certificate;
+    private Served served;
+
+    @BeforeAll
+    static void makeFiles() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of(OPENSSL)), "openssl is not installed");
+        openssl("genpkey -algorithm RSA -out rsa.key");
+        openssl("rsa -in rsa.key -traditional -out pkcs1.key");
+        openssl("ecparam -name prime256v1 -genkey -out sec1.key");
+        openssl("genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out ec.key");
+        openssl("genpkey -algorithm ED25519 -out ed25519.key");
+        openssl("pkey -in ec.key -aes128 -passout pass:secret -out encrypted.key");
+        for (final String name : List.of("rsa", "pkcs1", "sec1", "ec", "ed25519")) {
+            openssl("req -x509 -subj /CN=%s -days 30 -key %1$s.key -out %1$s.crt".formatted(name));
+        }
+        openssl(
+                "req -x509 -subj /CN=issuer -days 30 -key sec1.key -CA rsa.crt -CAkey rsa.key -out issuer.crt");
+        openssl(
+                "req -x509 -subj /CN=leaf -days 30 -key ec.key -CA issuer.crt -CAkey sec1.key -out leaf.crt");
+    }
+
+    private static void openssl(final String arguments) throws Exception {
+        final Process process =
+                new ProcessBuilder((OPENSSL + " " + arguments).split(" "))
+                        .directory(made.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, process.waitFor(), output);
+    }
+
+    private static String text(final String name) throws IOException {
+        return Files.readString(made.resolve(name));
+    }
+
+    private Path install(final String name, final String as) throws IOException {
+        return Files.copy(
+                made.resolve(name), live.resolve(as), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private void serve(final String name) throws IOException {
+        serve(install(name + ".crt", "crt"), install(name + ".key", "key"), Clock.systemUTC());
+    }
+
+    private void serve(final Path chain, final Path key, final Clock clock) throws IOException {
+        certificate = new ServerCertificate(chain, key, clock);
+        final Routes routes = new Routes();
+        routes.addBlocking(
+                "GET",
+                "/base",
+                request -> Response.of(200, null, request.baseUrl().getBytes(UTF_8)));
+        routes.addBlocking("POST", "/echo", request -> Response.of(200, null, request.body()));
+        routes.addBlocking("GET", "/ready", request -> Response.empty(200)).allowsPlainText();
+        served =
+                new Served(
+                        routes,
+                        new LoopbackGate(),
+                        Served.ROOMY,
+                        server -> server.requireTls(certificate::context));
+    }
+
+    private Peer trusting(final String name) throws Exception {
+        final KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        try (InputStream in = Files.newInputStream(made.resolve(name + ".crt"))) {
+            store.setCertificateEntry(
+                    name, CertificateFactory.getInstance("X.509").generateCertificate(in));
+        }
+        final TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        final SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return served.connect(context.getSocketFactory());
+    }
+
+    @AfterEach
+    void end() {
+        CloseHelper.close(served);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rsa", "pkcs1", "sec1", "ec", "ed25519"})
+    void shouldServeWithEveryFormOfKey(final String name) throws Exception {
+        serve(name);
+        assertEquals(SECURE, trusting(name).send(ASK).answer().summary());
+    }
+
+    @Test
+    void shouldSendTheChainOfOneFileThatWindowsHasSavedAndCarryLargeBodies() throws Exception {
+        final String all =
+                "\uFEFFsubject=leaf\n" + text("leaf.crt") + text("issuer.crt") + text("ec.key");
+        final Path file = Files.writeString(live.resolve("all"), all.replace("\n", " \r\n"));
+        serve(file, file, Clock.systemUTC());
+        final String body = "0123456789".repeat(100_000);
+        final Peer peer = trusting("rsa").send(ASK + request("POST /echo", body));
+
+        assertEquals(SECURE, peer.answer().summary());
+        assertEquals(body, peer.answer().body());
+    }
+
+    @Test
+    void shouldServeOnlyHealthChecksWithoutTlsAndLogNoFailedHandshake() throws Exception {
+        serve("ec");
+        assertThrows(IOException.class, () -> trusting("rsa").send(ASK).answer());
+        final Peer.Answer plain = served.ask("GET /base", "", "X-Forwarded-Proto: https");
+
+        assertEquals(403, plain.status());
+        assertTrue(plain.body().contains("use https://"), plain::body);
+        assertEquals(200, served.ask("GET /ready", "").status());
+        assertEquals(List.of(), served.log);
+    }
+
+    @Test
+    void shouldKeepTheOldCertificateUntilBothNewFilesAreThere() throws Exception {
+        serve("sec1");
+        final Peer open = trusting("sec1");
+        assertEquals(SECURE, open.send(ASK).answer().summary());
+        install("ec.crt", "crt");
+        certificate.refresh(log::add);
+        certificate.refresh(log::add);
+
+        assertTrue(certificate.isFaulty());
+        assertEquals(1, log.size());
+        assertTrue(log.get(0).contains("does not hold the key"), log::toString);
+        assertEquals(SECURE, trusting("sec1").send(ASK).answer().summary());
+
+        install("ec.key", "key");
+        certificate.refresh(log::add);
+        assertFalse(certificate.isFaulty());
+        assertEquals(SECURE, trusting("ec").send(ASK).answer().summary());
+        assertEquals(SECURE, open.send(ASK).answer().summary());
+    }
+
+    @Test
+    void shouldNotChangeToAnExpiredOrTruncatedChain() throws Exception {
+        serve(
+                install("ec.crt", "crt"),
+                install("ec.key", "key"),
+                Clock.offset(Clock.systemUTC(), Duration.ofDays(31)));
+        install("leaf.crt", "crt");
+        certificate.refresh(log::add);
+        Files.writeString(
+                live.resolve("crt"), text("leaf.crt") + text("issuer.crt").substring(0, 99));
+        certificate.refresh(log::add);
+
+        assertTrue(log.get(0).contains("expired at"), log::toString);
+        assertTrue(log.get(1).contains("no complete certificate chain"), log::toString);
+        assertEquals(SECURE, trusting("ec").send(ASK).answer().summary());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ec.crt, none, does not exist",
+        "ec.key, ec.crt, no complete certificate chain",
+        "ec.crt, ec.crt, holds no private key",
+        "ec.crt, encrypted.key, removes the passphrase",
+        "ec.crt, rsa.key, does not hold the key",
+        "rsa.crt, sec1.key, does not hold the key"
+    })
+    void shouldSayWhatIsWrongWithTheFiles(
+            final String chain, final String key, final String cause) {
+        final String message =
+                assertThrows(
+                                ConfigurationException.class,
+                                () ->
+                                        new ServerCertificate(
+                                                made.resolve(chain),
+                                                made.resolve(key),
+                                                Clock.systemUTC()))
+                        .getMessage();
+        assertTrue(message.contains(cause), message);
+    }
+}
