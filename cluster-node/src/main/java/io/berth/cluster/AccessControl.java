@@ -6,13 +6,16 @@ import io.berth.placement.PlacementHeart;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.ChangeKeysDecoder;
+import io.berth.schemas.protocol.KeyChange;
 import io.berth.schemas.protocol.KeyPageDecoder;
+import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.KeysChangedEncoder;
 import io.berth.schemas.protocol.ListKeysDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.wire.AccessList;
+import io.berth.wire.Grant;
 import io.berth.wire.KeyOrder;
 import io.berth.wire.KeyPages;
 import io.berth.wire.StructureCheck;
@@ -181,13 +184,27 @@ final class AccessControl {
 
     private AccessList change(final long sessionId, final ChangeKeysDecoder message) {
         try {
-            final AccessList changed = KeyOrder.read(message).applyTo(view.list());
+            final KeyOrder order = KeyOrder.read(message);
+            final AccessList changed =
+                    removesNode(sessionId, order)
+                            ? view.list().forgetNode(order.name())
+                            : order.applyTo(view.list());
             answer(sessionId, message.correlationId(), "");
             return changed;
         } catch (final IllegalArgumentException refused) {
             answer(sessionId, message.correlationId(), refused.getMessage());
             return view.list();
         }
+    }
+
+    /** Only a node knows the members. The key is forgotten, so that its host may join again. */
+    private boolean removesNode(final long sessionId, final KeyOrder order) {
+        final Grant sender = rightsOf(sessionId).grant();
+        return heart.featureLevel() >= AccessView.NODE_REMOVAL_LEVEL
+                && sender != null
+                && sender.role() == KeyRole.NODE
+                && order.change() == KeyChange.WITHDRAW
+                && order.name().indexOf('#') >= 0;
     }
 
     private void answer(final long sessionId, final long correlationId, final String problem) {

@@ -11,6 +11,9 @@ import java.util.function.Supplier;
  * thread.
  */
 public final class AccessView {
+    /** The feature level from which nodes take the keys of removed nodes off the list. */
+    public static final int NODE_REMOVAL_LEVEL = 3;
+
     private final Supplier<Identity> identity;
     private final Map<Long, byte[]> ticketHashes = new ConcurrentHashMap<>();
     private volatile AccessList list = AccessList.OPEN;

@@ -1,8 +1,14 @@
 package io.berth.node;
 
+import io.aeron.cluster.client.AeronCluster;
+import io.berth.cluster.AccessView;
+import io.berth.cluster.ServiceCounters;
 import io.berth.config.BackgroundThread;
 import io.berth.wire.AccessList;
+import io.berth.wire.KeyOrder;
 import java.io.IOException;
+import java.util.List;
+import org.agrona.ExpandableArrayBuffer;
 
 /**
  * Once a node has applied the log: keeps the keys in force in its directory, and enrols its own key
@@ -55,6 +61,13 @@ final class AccessKeeper implements AutoCloseable {
                         && node.status().isSettled()) {
                     enrol();
                 }
+                final List<String> removed = list.nodesOtherThan(ctx.configuration().memberIds());
+                if (!removed.isEmpty()
+                        && node.status().isLeader()
+                        && node.counter(ServiceCounters.Kind.FEATURE_LEVEL)
+                                >= AccessView.NODE_REMOVAL_LEVEL) {
+                    forget(removed);
+                }
             } while (!thread.pause(POLL_MS));
         }
     }
@@ -87,6 +100,19 @@ final class AccessKeeper implements AutoCloseable {
             NodeSession.connect(ctx.configuration(), access.identity()).close();
         } catch (final RuntimeException ignored) {
             // An election or a full session table: tried again until the cell knows the key.
+        }
+    }
+
+    /** Takes the keys of nodes that a resize or a restore has removed off the list. */
+    private void forget(final List<String> removed) {
+        try (AeronCluster session = NodeSession.connect(ctx.configuration(), access.identity())) {
+            final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
+            for (final String name : removed) {
+                session.offer(message, 0, KeyOrder.withdraw(name, false).write(message));
+            }
+            thread.pause(POLL_MS);
+        } catch (final RuntimeException ignored) {
+            // This is tried again for as long as the keys are on the list.
         }
     }
 

@@ -44,6 +44,8 @@ final class LogFetch implements AutoCloseable {
     private final ClusterBackup.Context ctx;
     private final ClusterBackup backup;
     private final AgentInvoker invoker;
+    private final NodeConfiguration configuration;
+    private int leadersMembers;
     private String leaderArchive;
     private int answers;
     private long firstAnswerNs;
@@ -64,6 +66,8 @@ final class LogFetch implements AutoCloseable {
             final AeronArchive.Context remoteArchive,
             final ToLongFunction<String> logPosition,
             final Consumer<String> log) {
+        this.configuration = configuration;
+        leadersMembers = configuration.members().size();
         this.logPosition = logPosition;
         this.log = log;
         dir = configuration.nodeDir().resolve("fetched").toFile();
@@ -120,6 +124,7 @@ final class LogFetch implements AutoCloseable {
 
     int doWork() {
         final int work = invoker.invoke();
+        Membership.requireCount(configuration, leadersMembers);
         if (invoker.isClosed()) {
             throw NodeStartException.badEnvironment(
                     "the log can't be fetched: its disk may be full, or its archive is gone");
@@ -192,6 +197,7 @@ final class LogFetch implements AutoCloseable {
                 final ClusterMember[] members,
                 final ClusterMember source,
                 final List<RecordingLog.Snapshot> snapshots) {
+            leadersMembers = members.length;
             if (!source.archiveEndpoint().equals(leaderArchive)) {
                 forgetLeader();
                 leaderArchive = source.archiveEndpoint();

@@ -160,12 +160,14 @@ public final class NodeLauncher {
             final ControlServer control,
             final NodeMonitor monitor,
             final ProcessLog log) {
+        Membership.check(configuration, log);
         NodeRejoin.run(configuration, log, stopRequested::get);
         if (stopRequested.get()) {
             // It may have no data yet: then it must not vote, not even for a moment.
             log(out, "stopped");
             return EXIT_OK;
         }
+        Membership.record(configuration);
         final BerthNode.Context context =
                 new BerthNode.Context(configuration)
                         .driverDirectory(locks.driverDirectory())

@@ -123,6 +123,22 @@ public final class AccessList {
         return new AccessList(all, isRequired);
     }
 
+    /** Returns this list without the key of a node that is no longer a member. Never refused. */
+    public AccessList forgetNode(final String name) {
+        final List<Grant> all = new ArrayList<>(grants);
+        all.removeIf(grant -> grant.role() == KeyRole.NODE && grant.name().equals(name));
+        return new AccessList(all, isRequired);
+    }
+
+    /** Returns the names of the keys of nodes that are not among these members. */
+    public List<String> nodesOtherThan(final List<Integer> memberIds) {
+        final List<String> members = memberIds.stream().map(id -> "node#" + id).toList();
+        return grants.stream()
+                .filter(grant -> grant.role() == KeyRole.NODE && !members.contains(grant.name()))
+                .map(Grant::name)
+                .toList();
+    }
+
     private AccessList append(final Grant grant) {
         final Grant known = find(grant.key());
         if (known != null) {

@@ -10,8 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a directory says about the local cluster in it, so that a later command finds its processes
@@ -71,6 +74,25 @@ record ClusterDescription(
     /** The same cluster, whose directories in shared memory are named otherwise. */
     ClusterDescription withId(final String newId) {
         return with(newId, profile, failoverProfile);
+    }
+
+    /** Returns this cluster with its last nodes removed, or with nodes added on free ports. */
+    ClusterDescription withNodes(final int count) {
+        final int kept = Math.min(count, nodePorts.size());
+        final List<List<Integer>> ports = new ArrayList<>(nodePorts.subList(0, kept));
+        final List<String> hosts = new ArrayList<>(nodeHosts.subList(0, kept));
+        // The ports of a stopped cluster look free.
+        final Set<Integer> taken = new HashSet<>();
+        nodePorts.forEach(taken::addAll);
+        workerPorts.forEach(port -> taken.addAll(List.of(port, port + 1)));
+        final FreePorts free = new FreePorts();
+        while (ports.size() < count) {
+            ports.add(
+                    Stream.generate(free::next).filter(taken::add).limit(PORTS_PER_NODE).toList());
+            hosts.add(nodeHosts.get(0));
+        }
+        return new ClusterDescription(
+                id, sharedMemory, profile, failoverProfile, ports, workerPorts, hosts, workerHosts);
     }
 
     /** The same cluster with the profiles of a context that has taken it up. */

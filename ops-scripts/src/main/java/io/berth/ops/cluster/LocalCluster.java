@@ -109,6 +109,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
      */
     public static LocalCluster create(final LocalClusterContext context) {
         if (context.directory() != null && ClusterDescription.isIn(context.directory())) {
+            ClusterResize.requireNone(context.directory());
             context.takeUp(ClusterDescription.read(context.directory()));
         }
         context.conclude();
@@ -498,6 +499,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         processes().forEach(process -> IoUtil.delete(process.directory().toFile(), true));
         IoUtil.delete(directory.resolve("keys").toFile(), true);
         IoUtil.delete(directory.resolve("history").toFile(), true);
+        ClusterResize.deleteRemains(directory);
         if (temporary) {
             // Drills and benchmarks also write their functions' code there.
             IoUtil.delete(directory.toFile(), true);

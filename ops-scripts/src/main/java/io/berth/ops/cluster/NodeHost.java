@@ -184,6 +184,11 @@ public final class NodeHost {
         return EntrySkip.at(position, digest);
     }
 
+    /** Does the step of a resize that is due on this host. Returns the report. */
+    public Map<String, Object> resize(final int nodes, final Path transfer) {
+        return whileStopped(() -> new HostResize(node, nodes, lines).step(transfer));
+    }
+
     private Map<String, Object> whileStopped(final Work work) {
         try (NodeLocks lock = NodeLocks.ofData(node.nodeDir())) {
             try {

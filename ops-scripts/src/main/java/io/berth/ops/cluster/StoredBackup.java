@@ -2,6 +2,7 @@ package io.berth.ops.cluster;
 
 import io.berth.node.BackupManifest;
 import io.berth.node.EpochFiles;
+import io.berth.node.Membership;
 import io.berth.node.NodeAccess;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;
@@ -70,5 +71,6 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         NodeFiles.putAside(data);
         NodeFiles.copy(directory, data);
         Files.deleteIfExists(data.resolve(NodeAccess.KNOWN_FILE));
+        Files.deleteIfExists(data.resolve(Membership.RESIZE_LOCK));
     }
 }

@@ -40,6 +40,7 @@ import picocli.CommandLine.Option;
     ClusterCommand.BackupCommand.class,
     ClusterCommand.RestoreCommand.class,
     ClusterCommand.RaiseEpochCommand.class,
+    ResizeCommand.class,
     HelpCommand.class
 })
 public final class ClusterCommand {

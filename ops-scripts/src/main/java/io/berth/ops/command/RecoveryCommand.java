@@ -1,6 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.ops.UserError;
+import io.berth.ops.cluster.ClusterResize;
 import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.NodeHost;
 import java.nio.file.Path;
@@ -44,6 +45,13 @@ abstract class RecoveryCommand extends ReportingCommand {
 
     /** For what needs the files of all nodes. */
     final LocalCluster localCluster() {
+        final LocalCluster cluster = anyLocalCluster();
+        ClusterResize.requireNone(cluster.directory());
+        return cluster;
+    }
+
+    /** As {@link #localCluster}, also in the middle of a resize. */
+    final LocalCluster anyLocalCluster() {
         if (!connection.isLocal()) {
             throw new UserError(
                     "for the cell %s this goes host by host: stop all nodes, then run it on a node's host with --config /etc/berth/node.properties"

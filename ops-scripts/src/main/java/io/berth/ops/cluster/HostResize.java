@@ -1,0 +1,80 @@
+package io.berth.ops.cluster;
+
+import io.berth.node.NodeConfiguration;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Does the step of a resize that is due on the host of one stopped node, and names the next. */
+final class HostResize {
+    private final NodeConfiguration node;
+    private final int nodes;
+    private final Consumer<String> lines;
+
+    HostResize(final NodeConfiguration node, final int nodes, final Consumer<String> lines) {
+        this.node = node;
+        this.nodes = nodes;
+        this.lines = lines;
+    }
+
+    /** Returns the report. */
+    Map<String, Object> step(final Path directory) throws IOException {
+        final ResizeTransfer transfer = new ResizeTransfer(directory);
+        final ResizeMember member =
+                new ResizeMember(node.nodeDir(), node.nodeId(), node.memberIds(), nodes);
+        if (member.isFinished(transfer)) {
+            return finished(transfer);
+        }
+        if (!transfer.isComplete()) {
+            member.collect(transfer);
+        }
+        if (!transfer.isComplete()) {
+            lines.accept(
+                    ("Node %s is locked. Next, copy %s to the host of one of the nodes %s, and run"
+                                    + " this command there.")
+                            .formatted(
+                                    node.nodeId(),
+                                    transfer.directory(),
+                                    ResizeTransfer.join(transfer.missing())));
+            return report(transfer, false);
+        }
+        member.requirePartOf(transfer);
+        if (node.memberIds().size() != nodes) {
+            lines.accept(
+                    "All former nodes are locked, and %s holds their state."
+                            .formatted(transfer.directory()));
+            lines.accept(
+                    ("Next, on each of the %s host(s) of the new cluster: copy that directory"
+                                    + " there, run 'berth node init --update' with the new --nodes, and"
+                                    + " run this command again. Leave removed nodes stopped.")
+                            .formatted(nodes));
+            return report(transfer, false);
+        }
+        member.install(transfer);
+        return finished(transfer);
+    }
+
+    private Map<String, Object> finished(final ResizeTransfer transfer) {
+        lines.accept(
+                "Node %s has the state of the cluster and is one of %s node(s)."
+                        .formatted(node.nodeId(), nodes));
+        lines.accept(
+                ("Once every node of the new cluster has said this, start them (systemctl start"
+                                + " berth-node) and delete all copies of %s.")
+                        .formatted(transfer.directory()));
+        lines.accept("Then give workers, front ends and clients the addresses " + node.ingress());
+        return report(transfer, true);
+    }
+
+    private Map<String, Object> report(final ResizeTransfer transfer, final boolean isFinished) {
+        final Map<String, Object> report = new LinkedHashMap<>();
+        report.put("node", node.nodeId());
+        report.put("nodesBefore", transfer.members().size());
+        report.put("nodes", nodes);
+        report.put("notLocked", transfer.missing());
+        report.put("finished", isFinished);
+        return report;
+    }
+}

@@ -1,0 +1,52 @@
+package io.berth.ops.command;
+
+import io.berth.ops.cluster.ClusterResize;
+import io.berth.ops.cluster.NodeHost;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code berth cluster resize}. */
+@Command(
+        name = "resize",
+        description = {
+            "Changes the number of nodes. The nodes are stopped meanwhile, and nothing that was committed is lost.",
+            "A local cluster is stopped, resized and started. If the command is interrupted, run it again.",
+            "On hosts of your own, stop all nodes and run it with --config and --transfer on each host; it names the next step."
+        })
+final class ResizeCommand extends RecoveryCommand {
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            required = true,
+            description = "The number of nodes afterwards: 1, 3, 5 or 7.")
+    private int nodes;
+
+    @Option(
+            names = "--transfer",
+            paramLabel = "DIR",
+            description = "With --config: the directory that carries the state from host to host.")
+    private Path transfer;
+
+    @Override
+    void check() {
+        Checks.check(
+                List.of(1, 3, 5, 7).contains(nodes), "--nodes must be 1, 3, 5 or 7, not " + nodes);
+    }
+
+    @Override
+    Map<String, ?> onHost(final NodeHost host) {
+        Checks.check(
+                transfer != null,
+                "--transfer is missing: name a directory that you copy from host to host");
+        return host.resize(nodes, transfer);
+    }
+
+    @Override
+    Map<String, ?> onCell() {
+        Checks.check(transfer == null, "--transfer goes with --config");
+        return new ClusterResize(anyLocalCluster().directory(), nodes, out::println).run();
+    }
+}
