@@ -56,8 +56,8 @@ final class AdminLink implements AutoCloseable {
                                     .aeron(driver.aeron())
                                     .ingressEndpoints(ingressEndpoints)
                                     .credentialsSupplier(
-                                            new Login(
-                                                    false, () -> KeyFinder.find(ingressEndpoints))),
+                                            Login.ofOperator(
+                                                    () -> KeyFinder.find(ingressEndpoints))),
                             new Handler());
         } catch (final RuntimeException ex) {
             driver.close();

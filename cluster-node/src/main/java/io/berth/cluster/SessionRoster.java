@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.schemas.protocol.ForgetWorkerDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
@@ -39,6 +40,9 @@ final class SessionRoster {
             }
             if (templateId < 20) {
                 return CALLS;
+            }
+            if (templateId == ForgetWorkerDecoder.TEMPLATE_ID) {
+                return OPERATION;
             }
             if (templateId > 40 && templateId < 60) {
                 return WORK;
@@ -90,7 +94,10 @@ final class SessionRoster {
     }
 
     void onSessionClose(final long sessionId) {
-        sessions.remove(sessionId);
+        final Session closed = sessions.remove(sessionId);
+        if (closed != null) {
+            countAs(closed, Use.UNKNOWN);
+        }
         limits.set(sessions.size(), newest);
     }
 
@@ -103,8 +110,8 @@ final class SessionRoster {
         }
         final int templateId = received.wrap(message, offset).templateId();
         final Use use = Use.of(templateId);
-        if (use != Use.UNKNOWN) {
-            session.use = use;
+        if (use != Use.UNKNOWN && use != session.use) {
+            countAs(session, use);
         }
         if (templateId == QueryStatusDecoder.TEMPLATE_ID
                 && isOperator.test(sessionId)
@@ -114,6 +121,13 @@ final class SessionRoster {
             query.wrapAndApplyHeader(message, offset, received);
             tell(sessionId, query.correlationId());
         }
+    }
+
+    private void countAs(final Session session, final Use use) {
+        final int workers = (use == Use.WORK ? 1 : 0) - (session.use == Use.WORK ? 1 : 0);
+        final int known = (use == Use.UNKNOWN ? 0 : 1) - (session.use == Use.UNKNOWN ? 0 : 1);
+        limits.setUses(limits.workers() + workers, limits.clients() + known - workers);
+        session.use = use;
     }
 
     /** Before the StatusReply, which ends the answer. */

@@ -354,7 +354,7 @@ public final class BerthNode implements AutoCloseable {
                             () -> consensus.commitPositionCounter().get(), terminationHook, log);
             if (!SessionAuthenticator.isReplaced()) {
                 consensus
-                        .maxConcurrentSessions(sessionLimits.most())
+                        .maxConcurrentSessions(sessionLimits.ceiling())
                         .authenticatorSupplier(this::authenticator);
             } else {
                 log.accept(SessionAuthenticator.REPLACED_WARNING);

@@ -5,8 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Gives callers no session that is kept for workers and operators. On the consensus module's
- * thread.
+ * Keeps callers and workers from taking each other's sessions. On the consensus module's thread.
  */
 final class CallerLimit {
     /** A session is in the log after this, or its peer has gone. */
@@ -24,9 +23,20 @@ final class CallerLimit {
         opening.put(sessionId, nowMs);
     }
 
+    /** Returns whether a caller is turned away. A session of unknown use counts as a caller's. */
     boolean isReached(final long nowMs) {
+        final int taken = taken(nowMs);
+        return taken >= limits.forCallers() && taken - limits.workers() >= limits.reserved();
+    }
+
+    /** Returns whether a worker is turned away. A session of unknown use counts as a worker's. */
+    boolean isReachedForWorkers(final long nowMs) {
+        return taken(nowMs) - Math.min(limits.clients(), limits.reserved()) >= limits.most();
+    }
+
+    private int taken(final long nowMs) {
         forgetOpened(nowMs);
-        return limits.open() + opening.size() >= limits.forCallers();
+        return limits.open() + opening.size();
     }
 
     private void forgetOpened(final long nowMs) {

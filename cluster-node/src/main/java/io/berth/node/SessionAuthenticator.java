@@ -43,6 +43,7 @@ final class SessionAuthenticator implements Authenticator {
         private long askedMs;
         private PublicKey key;
         private boolean isCaller;
+        private boolean isOperator;
         private int nodeId;
 
         /** Null: it was not asked to sign, or was told since that it is refused. */
@@ -87,6 +88,7 @@ final class SessionAuthenticator implements Authenticator {
         applicant.askedMs = nowMs;
         applicant.key = SessionCredentials.keyOf(encodedCredentials);
         applicant.isCaller = SessionCredentials.isCaller(encodedCredentials);
+        applicant.isOperator = SessionCredentials.isOperator(encodedCredentials);
         applicant.nodeId =
                 applicant.key == null
                         ? Principal.NO_NODE
@@ -178,12 +180,24 @@ final class SessionAuthenticator implements Authenticator {
             tell(session, applicant, SessionCredentials.refused(refusal));
             return true;
         }
-        if ((applicant.isCaller || grant != null && !grant.tenants().isEmpty())
-                && callers.isReached(nowMs)) {
+        if (hasNoRoom(applicant, grant, nowMs)) {
             tell(session, applicant, SessionCredentials.taken());
             return true;
         }
         return false;
+    }
+
+    /**
+     * Workers of earlier releases do not say what they are, so whoever says nothing counts as one.
+     */
+    private boolean hasNoRoom(final Applicant applicant, final Grant grant, final long nowMs) {
+        if (applicant.isCaller || grant != null && !grant.tenants().isEmpty()) {
+            return callers.isReached(nowMs);
+        }
+        final boolean operates =
+                applicant.nodeId != Principal.NO_NODE
+                        || (grant == null ? applicant.isOperator : grant.mayDoEverything());
+        return !operates && callers.isReachedForWorkers(nowMs);
     }
 
     /** It is rejected once it has heard why. */

@@ -31,9 +31,10 @@ class SessionRosterTest {
         send(1, WorkerHelloEncoder.TEMPLATE_ID);
         send(2, InvokeEncoder.TEMPLATE_ID);
         send(3, InvokeEncoder.TEMPLATE_ID);
-        assertEquals(5, limits.open());
+        send(5, WorkerHelloEncoder.TEMPLATE_ID);
+        assertEquals(List.of(5, 2, 2), List.of(limits.open(), limits.workers(), limits.clients()));
         roster.onSessionClose(5);
-        assertEquals(4, limits.open());
+        assertEquals(List.of(4, 1, 2), List.of(limits.open(), limits.workers(), limits.clients()));
         assertEquals(5, limits.newest());
 
         final UnsafeBuffer question = new UnsafeBuffer(new byte[64]);

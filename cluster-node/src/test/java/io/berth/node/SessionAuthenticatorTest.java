@@ -65,6 +65,29 @@ class SessionAuthenticatorTest {
     }
 
     @Test
+    void shouldKeepSessionsForFrontEndsHoweverManyWorkersAsk() {
+        final int workers = limits.most();
+        for (int i = 0; i < workers; i++) {
+            assertEquals("in", ask(NONE));
+        }
+        assertEquals("full out", ask(NONE), "none is open yet");
+        limits.set(workers, sessions);
+        limits.setUses(workers, 0);
+        access.view().list(AccessList.OPEN.add(Grant.of("eve", EVE.publicKey(), KeyRole.WORKER)));
+        assertEquals("full out", ask(SessionCredentials.request(false, EVE.publicKey())));
+
+        assertEquals("in", ask(CALLER));
+        assertEquals("in", ask(CALLER));
+        assertEquals("full out", ask(CALLER), "the reserve is used up");
+        assertEquals("in", ask(SessionCredentials.operator()));
+        assertTrue(workers + 3 < limits.ceiling());
+
+        limits.set(workers - 1 + 2, sessions);
+        limits.setUses(workers - 1, 2);
+        assertEquals("in", ask(NONE), "callers in the reserve do not keep a worker from returning");
+    }
+
+    @Test
     void shouldNotCountSessionsWhosePeersWentBeforeTheyWereOpen() {
         ask(CALLER);
         ask(CALLER);

@@ -26,6 +26,7 @@ public final class SessionCredentials {
     private static final byte[] SIGN = "berth-sign".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] REFUSED = "berth-refused".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] CALLER = "berth-caller".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] OPERATOR = "berth-operator".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] TAKEN = "berth-sessions-taken".getBytes(StandardCharsets.US_ASCII);
 
     private SessionCredentials() {}
@@ -38,6 +39,15 @@ public final class SessionCredentials {
     public static boolean isCaller(final byte[] credentials) {
         return Arrays.equals(CALLER, credentials)
                 || after(CALLER, credentials, PublicKey.LENGTH) != null;
+    }
+
+    /** Returns the request of a peer without a key that operates the cluster and is no worker. */
+    public static byte[] operator() {
+        return OPERATOR.clone();
+    }
+
+    public static boolean isOperator(final byte[] credentials) {
+        return Arrays.equals(OPERATOR, credentials);
     }
 
     /** The challenge that no caller can meet: what is left of the sessions is for others. */

@@ -23,6 +23,7 @@ public final class Login implements CredentialsSupplier {
     private UUID ticket;
     private byte[] challenge = {};
     private boolean hasSigned;
+    private boolean isOperator;
 
     /**
      * @param isCaller whether the peer only wants to call functions.
@@ -36,6 +37,15 @@ public final class Login implements CredentialsSupplier {
         identity = key.get();
     }
 
+    /**
+     * Returns the login of a peer that operates the cluster, and so may take a reserved session.
+     */
+    public static Login ofOperator(final Supplier<Identity> key) {
+        final Login login = new Login(false, key);
+        login.isOperator = true;
+        return login;
+    }
+
     @Override
     public byte[] encodedCredentials() {
         try {
@@ -43,7 +53,9 @@ public final class Login implements CredentialsSupplier {
         } catch (final IllegalArgumentException ignored) {
             // Its file is being replaced: the key of before is tried.
         }
-        return SessionCredentials.request(isCaller, publicKey());
+        return isOperator && identity == null
+                ? SessionCredentials.operator()
+                : SessionCredentials.request(isCaller, publicKey());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.SessionUse;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
+import io.berth.cluster.SessionLimits;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.LocalCluster;
@@ -82,7 +83,9 @@ class ManySessionsTest {
                             assertThrows(
                                     CheckFailed.class,
                                     () -> {
-                                        for (int i = MOST_SESSIONS; i < sessions.most(); i++) {
+                                        for (int i = MOST_SESSIONS;
+                                                i < new SessionLimits(MOST_SESSIONS).ceiling();
+                                                i++) {
                                             operators.add(
                                                     AdminSession.connect(
                                                             cluster.ingress(),
