@@ -925,6 +925,10 @@
     <field name="provisionedConcurrency" id="10" type="uint32" description="as in CreateFunction"/>
     <field name="scaleUpSize" id="11" type="uint32" description="as in CreateFunction"/>
     <field name="kind" id="12" type="SandboxKind" description="as in CreateFunction"/>
+    <field name="perSandbox" id="18" type="uint16" sinceVersion="3" description="as in SetPerSandbox; 0: unchanged"/>
+    <field name="setsBookings" id="19" type="BooleanType" sinceVersion="3" description="whether bookingMode applies"/>
+    <field name="bookingMode" id="20" type="BookingMode" sinceVersion="3" description="as in SetBookings"/>
+    <field name="publish" id="21" type="BooleanType" sinceVersion="3" description="TRUE: also publishes a version; if that is refused, nothing changes"/>
     <data name="tenant" id="13" type="varString" description="name of the tenant"/>
     <data name="name" id="14" type="varString" description="name of the function"/>
     <data name="code" id="15" type="varString" description="as in CreateFunction"/>

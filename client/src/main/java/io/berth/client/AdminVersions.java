@@ -1,15 +1,20 @@
 package io.berth.client;
 
+import io.berth.schemas.protocol.AdminResultDecoder;
+import io.berth.schemas.protocol.BookingMode;
+import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.ChangeFunctionEncoder;
 import io.berth.schemas.protocol.DeployFunctionEncoder;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.ListVersionsEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.VersionPageDecoder;
+import io.berth.wire.Downgrade;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
 import io.berth.wire.RecordFields;
 import io.berth.wire.Route;
+import io.berth.wire.StructureCheck;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -112,14 +117,48 @@ public final class AdminVersions {
 
     /** As {@link AdminClient#createFunction}. */
     public AdminReply deploy(final FunctionVersions read, final FunctionSettings settings) {
+        return deploy(read, settings, DeployOptions.NONE);
+    }
+
+    /**
+     * Changes the settings and what the options name in one log entry, or changes nothing. Below
+     * {@link DeployOptions#FEATURE_LEVEL}, any option is refused with UNSUPPORTED_VERSION.
+     */
+    public AdminReply deploy(
+            final FunctionVersions read,
+            final FunctionSettings settings,
+            final DeployOptions options) {
+        final String tenant = settings.tenant();
+        AdminNames.checkNewName(
+                "tenant",
+                tenant,
+                NameText.tenantFault(tenant),
+                () -> client.describeTenant(tenant) != null);
         AdminNames.checkNewName(
                 "function", settings.name(), NameText.fault(settings.name()), read::exists);
-        return questions.command(
-                "deploy function",
+        final boolean hasOptions = !options.equals(DeployOptions.NONE);
+        if (hasOptions && client.featureLevel() < DeployOptions.FEATURE_LEVEL) {
+            return new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
+        }
+        final DeployFunctionEncoder message =
                 RecordFields.write(settings, questions.begin(new DeployFunctionEncoder()))
                         .functionId(read.functionId())
                         .revision(read.revision())
-                        .document(read.document()));
+                        .perSandbox(options.perSandbox())
+                        .setsBookings(
+                                options.bookings() == null ? BooleanType.FALSE : BooleanType.TRUE)
+                        .bookingMode(
+                                options.bookings() == null ? BookingMode.AUTO : options.bookings())
+                        .publish(options.publish() ? BooleanType.TRUE : BooleanType.FALSE)
+                        .document(read.document());
+        // Without options the message keeps the form that every cluster with versions accepts.
+        final int length =
+                hasOptions
+                        ? message.limit()
+                        : new Downgrade(StructureCheck.protocol())
+                                .to(2, questions.buffer, message.limit());
+        return (AdminReply)
+                questions.ask("deploy function", length, AdminResultDecoder.TEMPLATE_ID);
     }
 
     private AdminReply change(

@@ -300,14 +300,21 @@ final class OperatorDecoder extends IngressDecoder {
         final int texts = m.limit();
         List.<TextField>of(m::getTenant, m::getName, m::getCode, m::getLabels).forEach(this::text);
         m.limit(texts);
-        return new DeployFunction(
-                RecordFields.read(FunctionSettings.class, m, this::toInt),
+        final FunctionSettings settings = RecordFields.read(FunctionSettings.class, m, this::toInt);
+        final Guard guard =
                 new Guard(
                         session,
                         m.correlationId(),
                         m.functionId(),
                         m.revision(),
-                        text(m::getDocument)));
+                        text(m::getDocument));
+        if (m.actingVersion() < DeployFunctionDecoder.publishSinceVersion()) {
+            return new DeployFunction(settings, guard);
+        }
+        isSound &= m.bookingMode().value() <= BookingMode.OFF.value();
+        final BookingMode bookings = toBoolean(m.setsBookings()) ? m.bookingMode() : null;
+        return new DeployFunction(
+                settings, guard, m.perSandbox(), bookings, toBoolean(m.publish()));
     }
 
     private ListVersions read(final ListVersionsDecoder m) {

@@ -178,6 +178,9 @@ public final class NodeLauncher {
         try {
             control.serveCode(node.codeKeeper());
             control.route(LogQuery.PATH, new CellLogsRoute(context.window()));
+            control.route(
+                    FunctionsRoute.PATH,
+                    new FunctionsRoute(context.window(), node.codeKeeper().store()));
             control.route(TenantRoute.PATH, new TenantRoute(configuration, context.window()));
             control.route(Look.PATH, new AttemptRoute(context.window(), control::isSettled));
             control.admitBy(context.access());

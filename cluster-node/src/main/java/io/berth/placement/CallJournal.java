@@ -38,6 +38,7 @@ public final class CallJournal {
 
     private final PlacementCore core;
     private final PlacementState state;
+    private final CellDirectory directory;
     private final InvocationTable table;
     private final FunctionTallies tallies;
     private final CallTotals totals = new CallTotals();
@@ -63,7 +64,8 @@ public final class CallJournal {
     private boolean leads;
     private long workerLostNs = -1;
 
-    CallJournal(final PlacementCore core) {
+    CallJournal(final PlacementCore core, final LogEntries entries) {
+        directory = new CellDirectory(core, entries);
         this.core = core;
         state = core.state;
         table = state.invocations;
@@ -103,7 +105,7 @@ public final class CallJournal {
 
     /** Workers and functions, by their names. */
     public CellDirectory directory() {
-        return new CellDirectory(core);
+        return directory;
     }
 
     /** Also of one that the cell does not know. */

@@ -9,6 +9,7 @@ import java.util.List;
 
 /** Copies out of the state what a node needs to ask its workers. Between two entries. */
 public final class CellDirectory {
+    private final LogEntries entries;
     private final PlacementState state;
 
     /**
@@ -18,7 +19,8 @@ public final class CellDirectory {
      */
     public record Worker(long id, String name, String endpoint, WorkerState state) {}
 
-    CellDirectory(final PlacementCore core) {
+    CellDirectory(final PlacementCore core, final LogEntries entries) {
+        this.entries = entries;
         state = core.state;
     }
 
@@ -42,6 +44,16 @@ public final class CellDirectory {
     /** A page of the stored files that the state names; the first is at 0. */
     public CodeRoots codeRoots(final int from) {
         return CodeRoots.page(state, from, CodeRoots.ROWS);
+    }
+
+    /** Returns one page of a tenant's functions. */
+    public FunctionListing functions(final FunctionListing.Query query) {
+        return FunctionListing.page(state, query);
+    }
+
+    /** Returns how many log entries have been applied, counted as in a status reply. */
+    public long entries() {
+        return entries.count();
     }
 
     /** Raised by a restore. */

@@ -178,6 +178,7 @@ final class FunctionService {
         functions.set(function, FunctionTable.TENANT, tenant);
         functions.set(function, FunctionTable.NAME, settings.name());
         functions.set(function, FunctionTable.RESERVED_CONCURRENCY, NONE_RESERVED);
+        state.functionOrder.add(tenant, settings.name(), function);
         state.functionsByName.put(PlacementState.functionKey(tenant, settings.name()), function);
         write(function, settings);
         core.scaleUp.fill(function);
@@ -338,6 +339,9 @@ final class FunctionService {
 
     void delete(final int function) {
         core.versions.beforeDelete(function);
+        state.functionOrder.remove(
+                functions.get(function, FunctionTable.TENANT),
+                functions.get(function, FunctionTable.NAME));
         state.functionsByName.removeKey(
                 PlacementState.functionKey(
                         functions.get(function, FunctionTable.TENANT),

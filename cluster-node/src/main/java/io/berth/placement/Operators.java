@@ -136,12 +136,14 @@ final class Operators {
                 correlationId,
                 core.functionService.find(tenant, name),
                 isValid,
-                function -> {
-                    state.functions.set(function, FunctionTable.BOOKING_MODE, mode.value());
-                    for (int v = function; v != NONE; v = state.versions.nextLive(v)) {
-                        core.recalls.endUnwanted(v);
-                    }
-                });
+                function -> setBookings(function, mode));
+    }
+
+    void setBookings(final int function, final BookingMode mode) {
+        state.functions.set(function, FunctionTable.BOOKING_MODE, mode.value());
+        for (int v = function; v != NONE; v = state.versions.nextLive(v)) {
+            core.recalls.endUnwanted(v);
+        }
     }
 
     void setPerSandbox(

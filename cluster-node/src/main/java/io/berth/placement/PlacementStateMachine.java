@@ -130,7 +130,7 @@ public final class PlacementStateMachine implements PlacementCommands, Placement
 
     @Override
     public CallJournal keepJournal() {
-        return new CallJournal(core);
+        return new CallJournal(core, entries);
     }
 
     @Override

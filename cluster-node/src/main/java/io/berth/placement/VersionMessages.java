@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.StateDigest;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.FunctionRouteEncoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -45,11 +46,34 @@ public final class VersionMessages {
         }
     }
 
-    /** Creates a function or gives it other settings, if it is as last read. */
-    public record DeployFunction(FunctionSettings settings, Guard guard) implements IngressMessage {
+    /**
+     * Creates a function or gives it other settings, if it is as last read. All parts take effect,
+     * or none.
+     *
+     * @param perSandbox 0 leaves the number of calls per sandbox unchanged.
+     * @param bookings null leaves the booking mode unchanged.
+     */
+    public record DeployFunction(
+            FunctionSettings settings,
+            Guard guard,
+            int perSandbox,
+            BookingMode bookings,
+            boolean publish)
+            implements IngressMessage {
+        /** Creates the message as feature level 2 has it. */
+        public DeployFunction(final FunctionSettings settings, final Guard guard) {
+            this(settings, guard, 0, null, false);
+        }
+
         @Override
         public void apply(final long timestampNs, final LogEntries log) {
             OperatorRequests.add(guard.addTo(log.begin(234, timestampNs)), settings);
+            if (log.core.state.level.isAtLeast(3)) {
+                log.digest
+                        .add(perSandbox)
+                        .add(bookings == null ? -1 : bookings.value())
+                        .add(publish);
+            }
             log.core.versionOperators.deploy(this);
         }
     }

@@ -51,11 +51,30 @@ final class VersionOperators {
 
     void deploy(final DeployFunction deploy) {
         final FunctionSettings settings = deploy.settings();
-        guarded(
-                deploy.guard(),
-                settings.tenant(),
-                settings.name(),
-                base -> core.functionService.put(settings));
+        guarded(deploy.guard(), settings.tenant(), settings.name(), base -> deploy(base, deploy));
+    }
+
+    /** Makes every check before the first change. */
+    private RejectReason deploy(final int before, final DeployFunction deploy) {
+        final FunctionSettings settings = deploy.settings();
+        if (!Limits.isIn(deploy.perSandbox(), 0, Limits.MAX_PER_SANDBOX)) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        if (deploy.publish() && !core.versions.canPublish(before, settings, deploy.perSandbox())) {
+            return RejectReason.TOO_MANY_FUNCTIONS;
+        }
+        final RejectReason reason = core.functionService.put(settings);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        final int base = core.functionService.find(settings.tenant(), settings.name());
+        if (deploy.perSandbox() > 0) {
+            core.functionService.setPerSandbox(base, deploy.perSandbox());
+        }
+        if (deploy.bookings() != null) {
+            core.operators.setBookings(base, deploy.bookings());
+        }
+        return deploy.publish() ? core.versions.publish(base) : RejectReason.NONE;
     }
 
     private void guarded(

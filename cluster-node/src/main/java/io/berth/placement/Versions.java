@@ -7,6 +7,7 @@ import io.berth.placement.state.DeploymentTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.VersionIndex;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
@@ -111,20 +112,13 @@ final class Versions {
 
     RejectReason publish(final int base) {
         final FunctionSettings settings = core.functionService.settings(base);
-        final int newest = index.newest(base);
-        if (newest != base
-                && core.functionService.isSameSandbox(newest, settings)
-                && functions.perSandbox(newest) == functions.perSandbox(base)) {
+        if (isPublished(base, settings, functions.perSandbox(base))) {
             return RejectReason.NONE;
         }
-        int versions = 0;
-        for (int v = functions.nextVersion(base); v != NONE; v = functions.nextVersion(v)) {
-            versions++;
-        }
-        final int number = nextNumber(base);
-        if (versions >= Qualifier.MAX_VERSIONS || functions.isFull() || number == 0) {
+        if (!hasRoomForVersion(base, settings)) {
             return RejectReason.TOO_MANY_FUNCTIONS;
         }
+        final int number = nextNumber(base);
         final int version = functions.allocate();
         index.addVersion(base, version, number);
         functions.set(
@@ -138,12 +132,59 @@ final class Versions {
         return RejectReason.NONE;
     }
 
+    /**
+     * Returns whether {@link #publish} would succeed after the function got these settings.
+     *
+     * @param base -1 if the function is about to be created.
+     * @param perSandbox 0 if it stays as it is.
+     */
+    boolean canPublish(final int base, final FunctionSettings settings, final int perSandbox) {
+        if (hasRoomForVersion(base, settings)) {
+            return true;
+        }
+        // The labels are compared as text first, because isSameSandbox would register new ones.
+        return base != NONE
+                && core.functionService
+                        .settings(index.newest(base))
+                        .labels()
+                        .equals(settings.labels())
+                && isPublished(
+                        base, settings, perSandbox == 0 ? functions.perSandbox(base) : perSandbox);
+    }
+
+    private boolean isPublished(
+            final int base, final FunctionSettings settings, final int perSandbox) {
+        final int newest = index.newest(base);
+        return newest != base
+                && core.functionService.isSameSandbox(newest, settings)
+                && functions.perSandbox(newest) == perSandbox;
+    }
+
+    private boolean hasRoomForVersion(final int base, final FunctionSettings settings) {
+        if (base == NONE) {
+            return functions.capacity() - functions.size() >= 2
+                    && nextNumber(settings.tenant(), settings.name(), 0) != 0;
+        }
+        int versions = 0;
+        for (int v = functions.nextVersion(base); v != NONE; v = functions.nextVersion(v)) {
+            versions++;
+        }
+        return versions < Qualifier.MAX_VERSIONS && !functions.isFull() && nextNumber(base) != 0;
+    }
+
     /** Passes over numbers whose names are those of ordinary functions; 0: none was found. */
     int nextNumber(final int base) {
-        int number = deployments.get(index.deployment(base), DeploymentTable.NUMBER);
+        return nextNumber(
+                state.tenants.get(functions.get(base, FunctionTable.TENANT), TenantTable.NAME),
+                functions.get(base, FunctionTable.NAME),
+                deployments.get(index.deployment(base), DeploymentTable.NUMBER));
+    }
+
+    private int nextNumber(final String tenant, final String name, final int last) {
+        int number = last;
         for (int i = 0; i < Qualifier.MAX_VERSIONS && number < Integer.MAX_VALUE; i++) {
             number++;
-            if (!isNameTaken(base, Qualifier.nameOf(number))) {
+            if (core.functionService.find(tenant, name + ':' + number) == NONE) {
                 return number;
             }
         }

@@ -25,6 +25,8 @@ import io.berth.placement.VersionMessages.VersionPage;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
+import io.berth.placement.state.PlacementState;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -317,5 +319,62 @@ class VersionRulesTest {
         operator.say(new ChangeFunction(PUBLISH, Route.to(0), 0, "acme", name, "", guard));
         robots.restart();
         assertEquals(1, operator.resolve(name + ":1").version);
+    }
+
+    private RejectReason deployAndPublish(final FunctionMaker function, final int perSandbox) {
+        return operator.say(
+                new DeployFunction(
+                        function.settings(), operator.guard(), perSandbox, BookingMode.OFF, true));
+    }
+
+    @Test
+    void shouldDeployAndPublishInOneEntryOrChangeNothing() {
+        assertEquals(INVALID_ARGUMENT, deployAndPublish(f("a"), 65));
+        assertEquals(RejectReason.UNKNOWN_FUNCTION, operator.resolve("f").reason);
+        assertEquals(NONE, deployAndPublish(f("a"), 4));
+        final PlacementState state = cell.machine.state();
+        final FunctionService functions = cell.machine.core.functionService;
+        assertEquals(4, state.functions.perSandbox(functions.find("acme", "f:1")));
+        assertEquals(
+                BookingMode.OFF.value(),
+                state.functions.get(functions.find("acme", "f"), FunctionTable.BOOKING_MODE));
+        for (int i = 2; i <= Qualifier.MAX_VERSIONS; i++) {
+            assertEquals(NONE, deployAndPublish(f("v" + i), 0));
+        }
+        final FunctionMaker newest = f("v" + Qualifier.MAX_VERSIONS);
+
+        assertEquals(RejectReason.TOO_MANY_FUNCTIONS, deployAndPublish(f("refused"), 0));
+        assertEquals(RejectReason.TOO_MANY_FUNCTIONS, deployAndPublish(newest, 2));
+
+        assertEquals(newest.settings(), operator.describe("f").settings());
+        assertEquals(4, state.functions.perSandbox(functions.find("acme", "f")));
+        assertEquals(NONE, deployAndPublish(newest, 0));
+    }
+
+    @Test
+    void shouldListTheFunctionsOfOneTenantInTheOrderOfTheirMarkers() {
+        List.of("g", "f-a", "gone", "with/slash", "F", "fa").forEach(cell::function);
+        operator.put(FunctionMaker.of("other", "e"));
+        operator.publish(f("a"));
+        operator.publish(f("b"));
+        operator.delete("gone");
+
+        assertEquals(List.of("F:0", "f-a:0", "f:0", "fa:0", "g:0"), listed("", 0, false, 9));
+        robots.restart();
+        assertEquals(List.of("F:0", "f-a:0", "f:0", "f:1"), listed("", 0, true, 4));
+        assertEquals(List.of("f:2", "fa:0", "g:0"), listed("f", 1, true, 4));
+        assertEquals(List.of("fa:0"), listed("f", 0, false, 1));
+        assertEquals(List.of(), listed("gone", 0, true, 4));
+    }
+
+    private List<String> listed(
+            final String after, final int version, final boolean withVersions, final int limit) {
+        return FunctionListing.page(
+                        cell.machine.state(),
+                        new FunctionListing.Query("acme", after, version, withVersions, limit))
+                .items()
+                .stream()
+                .map(item -> item.name() + ':' + item.version())
+                .toList();
     }
 }

@@ -185,6 +185,17 @@ public final class CodeStore {
         }
     }
 
+    /** Returns a manifest or another document; throws if it is missing, too long or damaged. */
+    public byte[] readDocument(final CodeKey key) throws IOException {
+        try (InputStream in = Files.newInputStream(directory.resolve(key.fileName()))) {
+            final byte[] bytes = in.readNBytes(Manifest.MOST_BYTES);
+            if (!Sha256.of(bytes).equals(key.digest())) {
+                throw new IOException(key + " is not an intact document");
+            }
+            return bytes;
+        }
+    }
+
     /**
      * Hears all that the state names, and deletes what has been unused for long enough.
      *

@@ -76,6 +76,10 @@ final class IndexRebuilder {
         final FunctionTable functions = state.functions;
         for (int i = 0; i < functions.highWater(); i++) {
             if (functions.isLive(i) && functions.get(i, FunctionTable.DELETED) == 0) {
+                state.functionOrder.add(
+                        functions.get(i, FunctionTable.TENANT),
+                        functions.get(i, FunctionTable.NAME),
+                        i);
                 state.functionsByName.put(
                         PlacementState.functionKey(
                                 functions.get(i, FunctionTable.TENANT),

@@ -161,6 +161,7 @@ public final class PlacementState {
     public final Long2LongHashMap clientsByNonce = new Long2LongHashMap(NONE);
     public final NameIndex tenantsByName = new NameIndex();
     public final NameIndex functionsByName = new NameIndex();
+    public final FunctionOrder functionOrder = new FunctionOrder();
     public final NameIndex workersByName = new NameIndex();
 
     public final LabelNames labels = new LabelNames();

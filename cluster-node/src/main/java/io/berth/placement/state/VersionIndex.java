@@ -46,6 +46,12 @@ public final class VersionIndex {
         return functions.get(function, FunctionTable.DEPLOYMENT);
     }
 
+    /** Returns the digest of the function's document, or "". It never changes the state. */
+    public String document(final int function) {
+        final int row = functions.get(function, FunctionTable.DEPLOYMENT);
+        return row == NONE ? "" : deployments.get(row, DeploymentTable.DOCUMENT);
+    }
+
     /** The number of a published version; 0: it is none. */
     public int number(final int function) {
         return functions.isVersion(function)

@@ -12,7 +12,6 @@ import io.berth.front.http.LambdaError;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -89,17 +88,6 @@ final class Catalog {
             throw function.name().notFound();
         }
         return info;
-    }
-
-    /** The functions and versions of a tenant whose names Lambda's API can say. */
-    List<FunctionSettings> list(final String tenant) {
-        return cell.ask(AdminClient::listFunctions).stream()
-                .map(FunctionInfo::settings)
-                .filter(
-                        one ->
-                                one.tenant().equals(tenant)
-                                        && one.name().matches("[\\w.-]+(:[0-9]+)?"))
-                .toList();
     }
 
     /**

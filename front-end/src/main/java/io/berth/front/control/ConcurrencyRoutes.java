@@ -3,7 +3,6 @@ package io.berth.front.control;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.client.TenantInfo;
 import io.berth.code.Archive;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Json;
@@ -13,7 +12,6 @@ import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.wire.Qualifier;
 import java.time.Instant;
-import java.util.List;
 
 /** Reserved and provisioned concurrency, and the limits of the account. */
 final class ConcurrencyRoutes {
@@ -31,9 +29,11 @@ final class ConcurrencyRoutes {
     private static final long LAMBDAS_CODE_BYTES = 75L << 30;
 
     private final Catalog catalog;
+    private final FunctionLists lists;
 
-    ConcurrencyRoutes(final Catalog catalog) {
+    ConcurrencyRoutes(final Catalog catalog, final FunctionLists lists) {
         this.catalog = catalog;
+        this.lists = lists;
     }
 
     void addTo(final Routes routes) {
@@ -211,28 +211,19 @@ final class ConcurrencyRoutes {
     // ---- the account
 
     private Response account(final Request request) {
-        final TenantInfo tenant = catalog.cell.ask(admin -> admin.describeTenant(request.tenant()));
-        final List<FunctionSettings> functions = catalog.list(request.tenant());
-        final long limit = tenant == null ? DEFAULT_CONCURRENCY : tenant.concurrencyLimit();
+        final FunctionLists.Usage usage = lists.usage(request.tenant());
+        final long limit =
+                usage.concurrencyLimit() < 0 ? DEFAULT_CONCURRENCY : usage.concurrencyLimit();
         final ObjectNode answer = Json.object();
         answer.putObject("AccountLimit")
                 .put("TotalCodeSize", LAMBDAS_CODE_BYTES)
                 .put("CodeSizeUnzipped", Archive.MOST_UNPACKED_BYTES)
                 .put("CodeSizeZipped", Archive.MOST_BYTES)
                 .put("ConcurrentExecutions", limit)
-                .put(
-                        "UnreservedConcurrentExecutions",
-                        Math.max(0, limit - (tenant == null ? 0 : tenant.reserved())));
+                .put("UnreservedConcurrentExecutions", Math.max(0, limit - usage.reserved()));
         answer.putObject("AccountUsage")
-                .put(
-                        "TotalCodeSize",
-                        functions.stream()
-                                .mapToLong(
-                                        one -> Configuration.readForList(catalog, one).codeSize())
-                                .sum())
-                .put(
-                        "FunctionCount",
-                        functions.stream().filter(one -> !one.name().contains(":")).count());
+                .put("TotalCodeSize", usage.codeBytes())
+                .put("FunctionCount", usage.functions());
         return Response.json(200, answer);
     }
 }

@@ -2,6 +2,7 @@ package io.berth.front.control;
 
 import io.berth.client.transport.KeyFinder;
 import io.berth.code.CodeClient;
+import io.berth.control.AnyNode;
 import io.berth.front.cell.CellClients;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 public final class ControlPlane {
     private final Catalog catalog;
     private final UrlDirectory urls;
+    private final FunctionLists lists;
 
     public ControlPlane(final CellClients cell) {
         urls = new UrlDirectory(this::findUrl);
@@ -27,6 +29,9 @@ public final class ControlPlane {
                                 new CodeClient(
                                         cell.ingress(), () -> KeyFinder.find(cell.ingress()))),
                         urls::forget);
+        lists =
+                new FunctionLists(
+                        catalog, new AnyNode(cell.ingress(), () -> KeyFinder.find(cell.ingress())));
     }
 
     /** The function URLs that it has made. */
@@ -39,9 +44,9 @@ public final class ControlPlane {
     }
 
     public void addTo(final Routes routes) {
-        new FunctionRoutes(catalog).addTo(routes);
+        new FunctionRoutes(catalog, lists).addTo(routes);
         new AliasRoutes(catalog).addTo(routes);
-        new ConcurrencyRoutes(catalog).addTo(routes);
+        new ConcurrencyRoutes(catalog, lists).addTo(routes);
         new TagRoutes(catalog).addTo(routes);
         new PolicyRoutes(catalog).addTo(routes);
         new UrlConfigRoutes(catalog).addTo(routes);

@@ -2,7 +2,6 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.AdminVersions;
-import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.Manifest;
 import io.berth.front.cell.FunctionName;
@@ -13,11 +12,8 @@ import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Functions and their published versions. */
 final class FunctionRoutes {
@@ -30,14 +26,18 @@ final class FunctionRoutes {
                     + "(\\d{12}:)?(function:)?([a-zA-Z0-9-_]+)(:(\\$LATEST|[a-zA-Z0-9-_]+))?";
 
     private final Catalog catalog;
+    private final FunctionLists lists;
+    private final Deployments deployments;
 
-    FunctionRoutes(final Catalog catalog) {
+    FunctionRoutes(final Catalog catalog, final FunctionLists lists) {
         this.catalog = catalog;
+        this.lists = lists;
+        deployments = new Deployments(catalog);
     }
 
     void addTo(final Routes routes) {
         routes.addBlocking("POST", ALL, this::create).maxBody(CodeUpload.MAX_BODY);
-        routes.addBlocking("GET", ALL, this::list);
+        routes.addBlocking("GET", ALL, lists::list);
         routes.addBlocking("GET", ONE, this::get);
         routes.addBlocking("DELETE", ONE, this::delete);
         routes.addBlocking("GET", ONE + "/configuration", this::configuration);
@@ -55,18 +55,19 @@ final class FunctionRoutes {
             final Configuration wanted = Configuration.ofNew(name).take(input);
             final boolean publishes = input.isTrue("Publish");
             final Archive archive = upload.archive(input.object("Code"));
-            catalog.change(
-                    name,
-                    function -> {
-                        if (function.exists()) {
-                            throw LambdaError.conflict("Function already exist: " + name.name());
-                        }
-                        TagRoutes.add(function, input.texts("Tags"));
-                        return Catalog.Change.deploy(wanted.store(catalog.documents, archive));
-                    });
-            final ObjectNode made =
-                    whole(publishes ? publishDeployed(name, wanted.settings()) : name);
-            return Response.json(201, pending(made).put("FunctionArn", name.arn()));
+            final FunctionName deployed =
+                    deployments.deploy(
+                            name,
+                            publishes,
+                            function -> {
+                                if (function.exists()) {
+                                    throw LambdaError.conflict(
+                                            "Function already exist: " + name.name());
+                                }
+                                TagRoutes.add(function, input.texts("Tags"));
+                                return wanted.store(catalog.documents, archive);
+                            });
+            return Response.json(201, pending(whole(deployed)).put("FunctionArn", name.arn()));
         }
     }
 
@@ -97,7 +98,7 @@ final class FunctionRoutes {
 
     private Response configure(final Request request) {
         final FunctionName name = latest(FunctionName.of(request));
-        update(name, Input.of(request), null);
+        update(name, Input.of(request), null, false);
         return Response.json(200, inProgress(whole(name)));
     }
 
@@ -111,47 +112,26 @@ final class FunctionRoutes {
                 catalog.read(name).checkRevision(input);
                 return Response.json(200, whole(name));
             }
-            final FunctionSettings deployed = update(name, input, archive);
-            return Response.json(
-                    200,
-                    publishes
-                            ? pending(whole(publishDeployed(name, deployed)))
-                            : inProgress(whole(name)));
+            final ObjectNode deployed = whole(update(name, input, archive, publishes));
+            return Response.json(200, publishes ? pending(deployed) : inProgress(deployed));
         }
     }
 
-    private FunctionSettings update(
-            final FunctionName name, final Input input, final Archive archive) {
-        final AtomicReference<FunctionSettings> deployed = new AtomicReference<>();
-        catalog.change(
+    private FunctionName update(
+            final FunctionName name,
+            final Input input,
+            final Archive archive,
+            final boolean publishes) {
+        return deployments.deploy(
                 name,
+                publishes,
                 function -> {
                     function.checkRevision(input);
                     function.revise();
-                    deployed.set(
-                            Configuration.read(catalog, function)
-                                    .take(input)
-                                    .store(catalog.documents, archive));
-                    return Catalog.Change.deploy(deployed.get());
+                    return Configuration.read(catalog, function)
+                            .take(input)
+                            .store(catalog.documents, archive);
                 });
-        return deployed.get();
-    }
-
-    /** Never publishes what another has deployed in between. */
-    private FunctionName publishDeployed(final FunctionName name, final FunctionSettings deployed) {
-        return name.withQualifier(
-                Qualifier.nameOf(
-                        catalog.change(
-                                name,
-                                function -> {
-                                    if (!catalog.describe(function)
-                                            .settings()
-                                            .code()
-                                            .equals(deployed.code())) {
-                                        throw Catalog.inProgress(name);
-                                    }
-                                    return AdminVersions::publish;
-                                })));
     }
 
     private Response publish(final Request request) {
@@ -169,16 +149,17 @@ final class FunctionRoutes {
                                     input.text("CodeSha256", 256),
                                     Configuration.read(catalog, function).codeSha256());
                             next.set(function.versions().nextVersion());
+                            if (description != null) {
+                                function.as(Qualifier.nameOf(next.get()))
+                                        .edit()
+                                        .put("Description", description);
+                            }
                             return AdminVersions::publish;
                         });
         final FunctionName version = name.withQualifier(Qualifier.nameOf(number));
-        if (description != null && number == next.get()) {
-            catalog.change(
-                    version,
-                    function -> {
-                        function.edit().put("Description", description);
-                        return Catalog.Change.NOTES;
-                    });
+        if (description != null && number != next.get()) {
+            // No version was made. Storing the notes again drops its description.
+            catalog.change(name, function -> Catalog.Change.NOTES);
         }
         return Response.json(201, whole(version));
     }
@@ -226,32 +207,6 @@ final class FunctionRoutes {
             throw StoredFunction.noResource();
         }
         return Response.streamed(200, "application/zip", catalog.documents.download(manifest));
-    }
-
-    private Response list(final Request request) {
-        final boolean withVersions =
-                Input.oneOf(request.query("FunctionVersion"), "FunctionVersion", "ALL") != null;
-        final Map<String, StoredFunction> read = new HashMap<>();
-        return Pages.of(
-                request,
-                "Functions",
-                catalog.list(request.tenant()).stream()
-                        .filter(one -> withVersions || !one.name().contains(":")),
-                one -> Pages.keyOf(one.name()),
-                one -> {
-                    final String[] parts = (one.name() + ':' + Qualifier.LATEST).split(":");
-                    final StoredFunction function =
-                            read.computeIfAbsent(
-                                            parts[0],
-                                            name ->
-                                                    catalog.readForList(
-                                                            FunctionName.parse(
-                                                                    request.caller(), name, null)))
-                                    .as(withVersions ? parts[1] : null);
-                    return function.exists()
-                            ? Configuration.readForList(catalog, one).listed(function)
-                            : null;
-                });
     }
 
     private Response versions(final Request request) {

@@ -28,13 +28,8 @@ final class Pages {
             final Stream<T> all,
             final Function<T, String> key,
             final Function<T, ObjectNode> show) {
-        final String marker = Objects.toString(request.query("Marker"), "");
-        final String asked = Input.matching(request.query("MaxItems"), "MaxItems", "[0-9]{1,9}");
-        final int most =
-                asked == null
-                        ? MOST
-                        : Math.min(
-                                MOST, Input.within(Integer.parseInt(asked), "MaxItems", 1, 10_000));
+        final String marker = marker(request);
+        final int most = limit(request);
         final List<T> rest =
                 all.filter(one -> key.apply(one).compareTo(marker) > 0)
                         .sorted(Comparator.comparing(key))
@@ -48,6 +43,19 @@ final class Pages {
         return Response.json(
                 200,
                 rest.size() > most ? page.put("NextMarker", key.apply(rest.get(most - 1))) : page);
+    }
+
+    /** Returns the key after which the page begins; it is empty for the first page. */
+    static String marker(final Request request) {
+        return Objects.toString(request.query("Marker"), "");
+    }
+
+    /** Returns the most items that the page may have. */
+    static int limit(final Request request) {
+        final String asked = Input.matching(request.query("MaxItems"), "MaxItems", "[0-9]{1,9}");
+        return asked == null
+                ? MOST
+                : Math.min(MOST, Input.within(Integer.parseInt(asked), "MaxItems", 1, 10_000));
     }
 
     /** A key by which {@code NAME:2} comes before {@code NAME:10}. */

@@ -8,6 +8,7 @@ import io.berth.client.AdminVersions;
 import io.berth.client.CallId;
 import io.berth.client.CellEpochInfo;
 import io.berth.client.CellStatus;
+import io.berth.client.DeployOptions;
 import io.berth.client.DigestMarkInfo;
 import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
@@ -38,6 +39,15 @@ import java.util.function.Supplier;
  * with a refusal, it throws {@link CheckFailed} with one line that says why. Not thread safe.
  */
 public class AdminSession implements AutoCloseable {
+    /** Why another version or alias is refused. */
+    public static final String TOO_MANY_VERSIONS =
+            "a function has at most %s versions and %s aliases, within the cell's bound of functions: delete some"
+                    .formatted(Qualifier.MAX_VERSIONS, Qualifier.MAX_ALIASES);
+
+    /** Why more provisioned sandboxes are refused. */
+    public static final String PROVISIONED_TOO_HIGH =
+            "all versions together would keep more sandboxes than calls may be in flight";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final AdminClient client;
@@ -68,6 +78,63 @@ public class AdminSession implements AutoCloseable {
                         "create function " + settings.tenant() + "/" + settings.name(),
                         () -> client.createFunction(known(settings)))
                 .version();
+    }
+
+    /**
+     * Reads the revision on which {@link #deploy} is to depend. The function need not exist.
+     *
+     * @return null below feature level 2, and for a published version or an alias.
+     */
+    public FunctionVersions revisionOf(final String tenant, final String name) {
+        return asking("ask for the status", client::knowsBookings) && ownerOf(tenant, name) == null
+                ? asking("describe function", () -> client.versions().read(tenant, name))
+                : null;
+    }
+
+    /**
+     * Creates or changes a function. From feature level 3 on, this takes a single log entry.
+     *
+     * @param read the result of {@link #revisionOf}.
+     * @param options must not publish.
+     * @return false if the function has changed since it was read; nothing is changed then.
+     */
+    public boolean deploy(
+            final FunctionVersions read,
+            final FunctionSettings settings,
+            final DeployOptions options) {
+        final boolean isAtomic =
+                read != null
+                        && asking("ask for the status", client::featureLevel)
+                                >= DeployOptions.FEATURE_LEVEL;
+        if (read == null) {
+            createFunction(settings);
+        } else {
+            final String what = "create function " + settings.tenant() + "/" + settings.name();
+            final DeployOptions together = isAtomic ? options : DeployOptions.NONE;
+            final AdminReply reply =
+                    asking(what, () -> client.versions().deploy(read, settings, together));
+            if (reply.reason() == RejectReason.ALREADY_EXISTS) {
+                return false;
+            }
+            check(what, reply);
+        }
+        if (!isAtomic) {
+            applySeparately(settings, options);
+        }
+        return true;
+    }
+
+    private void applySeparately(final FunctionSettings settings, final DeployOptions options) {
+        try {
+            if (options.perSandbox() > 0) {
+                setPerSandbox(settings.tenant(), settings.name(), options.perSandbox());
+            }
+            if (options.bookings() != null) {
+                setBookings(settings.tenant(), settings.name(), options.bookings());
+            }
+        } catch (final CheckFailed ex) {
+            throw new CheckFailed(ex.getMessage() + "; its other settings were changed", ex);
+        }
     }
 
     /** Sets how many calls a sandbox of a function takes at once. */
@@ -144,11 +211,8 @@ public class AdminSession implements AutoCloseable {
                 switch (reply.reason()) {
                     case ALREADY_EXISTS ->
                             "the function was changed at the same time: look at 'berth functions versions', then try again";
-                    case TOO_MANY_FUNCTIONS ->
-                            "a function has at most %s versions and %s aliases, within the cell's bound of functions: delete some"
-                                    .formatted(Qualifier.MAX_VERSIONS, Qualifier.MAX_ALIASES);
-                    case PROVISIONED_TOO_HIGH ->
-                            "all versions together would keep more sandboxes than calls may be in flight";
+                    case TOO_MANY_FUNCTIONS -> TOO_MANY_VERSIONS;
+                    case PROVISIONED_TOO_HIGH -> PROVISIONED_TOO_HIGH;
                     default -> null;
                 };
         if (why != null) {

@@ -2,7 +2,9 @@ package io.berth.ops.command;
 
 import io.berth.code.FunctionRuntime;
 import io.berth.ops.code.EnvFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +43,9 @@ final class CodeOptions extends SettingOptions {
                     "Stores the jar of --handler JAR#CLASS in the cell, and runs it in a process of its own.")
     private Boolean isolated;
 
+    /** A pipe can be read only once, but an update may have to start again. */
+    private final Map<Path, Map<String, String>> piped = new HashMap<>();
+
     /** Null where it is not given. */
     FunctionRuntime runtime() {
         return runtime == null ? null : FunctionRuntime.parse(runtime);
@@ -54,10 +59,16 @@ final class CodeOptions extends SettingOptions {
         return given(files, List.of());
     }
 
+    private Map<String, String> read(final Path file) {
+        return Files.isRegularFile(file)
+                ? EnvFile.read(file)
+                : piped.computeIfAbsent(file, EnvFile::read);
+    }
+
     /** An environment with what is given. */
     Map<String, String> laidOn(final Map<String, String> base) {
         final Map<String, String> environment = new TreeMap<>(base);
-        files().forEach(file -> environment.putAll(EnvFile.read(file)));
+        files().forEach(file -> environment.putAll(read(file)));
         for (final String variable : given(variables, List.<String>of())) {
             final String[] parts = variable.split("=", 2);
             Checks.check(

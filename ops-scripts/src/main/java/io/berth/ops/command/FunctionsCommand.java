@@ -6,20 +6,16 @@ import io.berth.client.FunctionSettings;
 import io.berth.code.BadCode;
 import io.berth.code.Manifest;
 import io.berth.ops.CheckFailed;
-import io.berth.ops.Output;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.output.Errors;
 import io.berth.ops.output.TextTable;
-import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.wire.CodeContent;
 import io.berth.wire.NameText;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -93,7 +89,8 @@ public final class FunctionsCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             settings.checkLevel(cell);
-            return create(cell, change.store(cell, connection), settings, output);
+            return new FunctionUpdate(cell, settings, output)
+                    .create(change.store(cell, connection));
         }
 
         @Override
@@ -130,7 +127,11 @@ public final class FunctionsCommand {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
-            final FunctionInfo before = cell.describeFunction(function.tenant(), function.name());
+            return new FunctionUpdate(cell, settings, output)
+                    .set(function.tenant(), function.name(), before -> store(cell, before));
+        }
+
+        private FunctionSettings store(final AdminSession cell, final FunctionInfo before) {
             settings.checkLevel(cell);
             try (FunctionChange change =
                     new FunctionChange(
@@ -140,13 +141,7 @@ public final class FunctionsCommand {
                             code,
                             () -> manifestOf(before, connection),
                             output)) {
-                return apply(
-                        cell,
-                        before,
-                        change.store(cell, connection),
-                        settings.bookings(modeOf(before)),
-                        settings.perSandbox(before.perSandbox()),
-                        output);
+                return change.store(cell, connection);
             }
         }
     }
@@ -325,66 +320,5 @@ public final class FunctionsCommand {
         } catch (final IOException | BadCode ex) {
             throw new CheckFailed("cannot read handler and environment: " + Errors.reason(ex), ex);
         }
-    }
-
-    /** As {@link #apply}, with the defaults for what is not given. */
-    static Map<String, Object> create(
-            final AdminSession cell,
-            final FunctionSettings wanted,
-            final FunctionSettingsOptions given,
-            final Output output) {
-        return apply(
-                cell,
-                cell.findFunction(wanted.tenant(), wanted.name()),
-                wanted,
-                given.bookings(BookingMode.AUTO),
-                given.perSandbox(1),
-                output);
-    }
-
-    /** Has the cell take the settings, and says what they changed. @param before null: none. */
-    static Map<String, Object> apply(
-            final AdminSession cell,
-            final FunctionInfo before,
-            final FunctionSettings wanted,
-            final BookingMode bookings,
-            final int perSandbox,
-            final Output output) {
-        final PrintStream out = output.out();
-        cell.createFunction(wanted);
-        if (perSandbox != (before == null ? 1 : before.perSandbox())) {
-            cell.setPerSandbox(wanted.tenant(), wanted.name(), perSandbox);
-        }
-        if (bookings != modeOf(before)) {
-            cell.setBookings(wanted.tenant(), wanted.name(), bookings);
-        }
-        final FunctionInfo now = cell.describeFunction(wanted.tenant(), wanted.name());
-        out.println(
-                "function "
-                        + wanted.tenant()
-                        + "/"
-                        + wanted.name()
-                        + " has "
-                        + DeploymentCount.wordFor(now)
-                        + " "
-                        + now.version());
-        DeploymentCount.explain(now, output);
-        if (wanted.kind() == SandboxKind.HANDLER && CodeContent.in(wanted.code()).isEmpty()) {
-            out.println(
-                    "this version goes by the path of its jar alone: new code needs another"
-                            + " path, or this command where the jar can be read");
-        }
-        final Map<String, Object> after = Reports.of(now);
-        if (before != null) {
-            SettingChanges.between(Reports.of(before), after, SettingChanges.FUNCTION)
-                    .forEach(out::println);
-        }
-        return after;
-    }
-
-    private static BookingMode modeOf(final FunctionInfo function) {
-        return function == null || function.bookings() == null
-                ? BookingMode.AUTO
-                : function.bookings().mode();
     }
 }

@@ -1,12 +1,14 @@
 package io.berth.ops.command;
 
 import io.berth.client.PolicyInfo;
+import io.berth.client.StorageSettings;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.cluster.FeatureLevels;
 import io.berth.placement.state.FeatureLevel;
+import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,20 +91,24 @@ public final class PolicyCommand {
                 throw new CheckFailed(
                         "--max-payload needs feature level 2: see berth cluster status");
             }
-            if (lease.isGiven()) {
-                cell.setLease(lease.wanted(known.lease()));
+            // What can be refused comes first, so that a refusal leaves everything as it was.
+            final Duration wantedLease = lease.isGiven() ? lease.wanted(known.lease()) : null;
+            final StorageSettings wantedStorage =
+                    storage.isGiven() ? storage.changed(known.storage()) : null;
+            if (featureLevel != null) {
+                cell.setFeatureLevel(featureLevel);
+            }
+            if (wantedLease != null) {
+                cell.setLease(wantedLease);
             }
             if (payload.isGiven()) {
                 cell.setMaxPayload(payload.bytes());
             }
-            if (storage.isGiven()) {
-                cell.setStorage(storage.changed(known.storage()));
+            if (wantedStorage != null) {
+                cell.setStorage(wantedStorage);
             }
             if (policy.isGiven()) {
                 cell.setPolicy(policy.changed(known.settings()));
-            }
-            if (featureLevel != null) {
-                cell.setFeatureLevel(featureLevel);
             }
             final Map<String, Object> report = show(Reports.of(cell.policy()));
             if (policy.isGiven() || storage.isGiven() || lease.isGiven() || payload.isGiven()) {

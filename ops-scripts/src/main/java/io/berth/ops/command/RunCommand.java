@@ -162,7 +162,7 @@ public final class RunCommand extends ReportingCommand {
             try (AdminSession cell = connection.connect()) {
                 settings.checkLevel(cell);
                 wanted = change.store(cell, connection);
-                FunctionsCommand.create(cell, wanted, settings, aside);
+                new FunctionUpdate(cell, settings, aside).create(wanted);
             }
         }
         call(bytes, START_LIMIT.plusNanos(wanted.timeoutNs()));

@@ -1,6 +1,8 @@
 package io.berth.ops.command;
 
+import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
+import io.berth.client.TenantInfo;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
@@ -23,6 +25,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code berth functions publish}, {@code versions}, {@code alias} and {@code rollback}. */
 final class VersionCommands {
+    private static final int MAX_PROVISIONED = 1_000_000;
+
     private VersionCommands() {}
 
     @Command(
@@ -50,6 +54,9 @@ final class VersionCommands {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final FunctionVersions before = read(cell, function);
+            if (alias != null) {
+                checkRoomForAlias(cell, before, alias);
+            }
             final int version =
                     cell.changeVersions("publish " + title(before), it -> it.publish(before));
             out.println(
@@ -125,12 +132,15 @@ final class VersionCommands {
         @Override
         void check() {
             VersionText.checkAlias(alias);
-            Checks.range("--provisioned", provisioned, 0, 1_000_000);
+            Checks.range("--provisioned", provisioned, 0, MAX_PROVISIONED);
             route = versions == null ? null : VersionText.route(versions);
         }
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
+            if (route != null && provisioned != null) {
+                checkBothSteps(cell, read(cell, function));
+            }
             if (provisioned != null
                     && provisioned == 0
                     && read(cell, function).find(alias) != null) {
@@ -145,6 +155,39 @@ final class VersionCommands {
             final FunctionVersions after = read(cell, function);
             out.println(VersionText.line(after, find(after, alias).name()));
             return VersionText.report(after);
+        }
+
+        /** Route and sandboxes are two changes. Neither is made if the other would be refused. */
+        private void checkBothSteps(final AdminSession cell, final FunctionVersions read) {
+            checkRoute(read, route);
+            checkProvisioned(route, provisioned);
+            final int more =
+                    provisioned - (read.find(alias) == null ? 0 : read.find(alias).provisioned());
+            final long all =
+                    more + read.qualifiers().stream().mapToLong(Qualifier::provisioned).sum();
+            if (more > 0 && all > Math.min(MAX_PROVISIONED, concurrencyLimit(cell, read))) {
+                throw new CheckFailed(
+                        "cannot provision "
+                                + alias
+                                + ", which goes to "
+                                + VersionText.of(route)
+                                + ": "
+                                + AdminSession.PROVISIONED_TOO_HIGH);
+            }
+        }
+
+        private static long concurrencyLimit(final AdminSession cell, final FunctionVersions read) {
+            final long reserved =
+                    cell.describeFunction(read.tenant(), read.name())
+                            .settings()
+                            .reservedConcurrency();
+            return reserved != FunctionSettings.NONE_RESERVED
+                    ? reserved
+                    : cell.listTenants().stream()
+                            .filter(tenant -> tenant.name().equals(read.tenant()))
+                            .mapToLong(TenantInfo::concurrencyLimit)
+                            .findFirst()
+                            .orElse(Long.MAX_VALUE);
         }
 
         private void provision(final AdminSession cell) {
@@ -264,15 +307,32 @@ final class VersionCommands {
             final FunctionVersions read,
             final String alias,
             final Route route) {
-        find(read, Qualifier.nameOf(route.version()));
-        find(read, Qualifier.nameOf(route.secondVersion()));
+        checkRoute(read, route);
+        checkRoomForAlias(cell, read, alias);
         if (read.find(alias) != null) {
             checkProvisioned(route, read.find(alias).provisioned());
-        } else if (cell.findFunction(read.tenant(), read.name() + ':' + alias) != null) {
+        }
+        cell.changeVersions("set alias " + alias, it -> it.setAlias(read, alias, route));
+    }
+
+    private static void checkRoute(final FunctionVersions read, final Route route) {
+        find(read, Qualifier.nameOf(route.version()));
+        find(read, Qualifier.nameOf(route.secondVersion()));
+    }
+
+    private static void checkRoomForAlias(
+            final AdminSession cell, final FunctionVersions read, final String alias) {
+        if (read.find(alias) != null) {
+            return;
+        }
+        if (cell.findFunction(read.tenant(), read.name() + ':' + alias) != null) {
             throw new CheckFailed(
                     title(read) + ':' + alias + " is a function: give the alias another name");
         }
-        cell.changeVersions("set alias " + alias, it -> it.setAlias(read, alias, route));
+        if (read.aliases().size() >= Qualifier.MAX_ALIASES) {
+            throw new CheckFailed(
+                    "cannot set alias " + alias + ": " + AdminSession.TOO_MANY_VERSIONS);
+        }
     }
 
     private static void checkProvisioned(final Route route, final int sandboxes) {

@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.client.DeployOptions;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
+import io.berth.client.FunctionVersions;
 import io.berth.ops.Output;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
-import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import java.io.ByteArrayOutputStream;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +117,16 @@ class FunctionSettingsOptionsTest {
         final AdminSession cell =
                 new AdminSession(null) {
                     @Override
+                    public FunctionVersions revisionOf(final String tenant, final String name) {
+                        return null;
+                    }
+
+                    @Override
+                    public FunctionInfo findFunction(final String tenant, final String name) {
+                        return info(STORED);
+                    }
+
+                    @Override
                     public int createFunction(final FunctionSettings settings) {
                         return 2;
                     }
@@ -126,13 +138,11 @@ class FunctionSettingsOptionsTest {
                 };
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        FunctionsCommand.apply(
-                cell,
-                info(STORED),
-                wanted,
-                BookingMode.AUTO,
-                1,
-                new Output(new PrintStream(out, true, StandardCharsets.UTF_8), System.err));
+        new FunctionUpdate(
+                        cell,
+                        given("--memory", "256"),
+                        new Output(new PrintStream(out, true, StandardCharsets.UTF_8), System.err))
+                .create(wanted);
 
         assertEquals(
                 List.of(
@@ -149,5 +159,54 @@ class FunctionSettingsOptionsTest {
                         "changed: scaleUpSize is none, was 4",
                         "changed: labels is none, was gpu"),
                 out.toString(StandardCharsets.UTF_8).lines().toList());
+    }
+
+    @Test
+    void shouldKeepAChangeThatAnotherMakesDuringAnUpdate() {
+        final List<Object> deployed = new ArrayList<>();
+        final AdminSession cell =
+                new AdminSession(null) {
+                    private FunctionSettings stored = STORED;
+                    private long revision;
+
+                    @Override
+                    public FunctionVersions revisionOf(final String tenant, final String name) {
+                        return new FunctionVersions(
+                                tenant, name, 1, revision, 1, List.of(), "", "");
+                    }
+
+                    @Override
+                    public FunctionInfo describeFunction(final String tenant, final String name) {
+                        final FunctionInfo found = info(stored);
+                        stored = stored.with(s -> s.maxQueued = 99);
+                        revision = 1;
+                        return found;
+                    }
+
+                    @Override
+                    public boolean deploy(
+                            final FunctionVersions read,
+                            final FunctionSettings settings,
+                            final DeployOptions options) {
+                        return read.revision() == revision
+                                && deployed.addAll(List.of(settings, options));
+                    }
+                };
+        final FunctionSettingsOptions given = given("--memory", "256", "--per-sandbox", "4");
+        final PrintStream quiet =
+                new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
+
+        new FunctionUpdate(cell, given, new Output(quiet, quiet))
+                .set("shop", "cart", before -> given.laidOn(before.settings()));
+
+        assertEquals(
+                List.of(
+                        STORED.with(
+                                s -> {
+                                    s.maxQueued = 99;
+                                    s.memoryMb = 256;
+                                }),
+                        new DeployOptions(4, null, false)),
+                deployed);
     }
 }

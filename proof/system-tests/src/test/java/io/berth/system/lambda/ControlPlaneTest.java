@@ -342,4 +342,44 @@ class ControlPlaneTest {
         }
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
+
+    @Test
+    void shouldListAndCountWithoutReadingEveryFunctionThroughTheLog() {
+        ask("POST <functions> {<new>,Description:'listed',Publish:true}");
+        final JsonNode usage = ask("GET /2016-08-19/account-settings").path("AccountUsage");
+        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+            for (int i = 0; i < 400; i++) {
+                admin.createFunction(FunctionSettings.defaults("crowd", "f" + i));
+            }
+            ask("PUT <it>/code {ZipFile:'<other>',Publish:true}");
+            final long before = admin.status().entries();
+            final JsonNode listed =
+                    ask("GET <functions>?FunctionVersion=ALL&MaxItems=2&Marker=<f>:0000000000");
+            final JsonNode now = ask("GET /2016-08-19/account-settings").path("AccountUsage");
+            final long entries = admin.status().entries() - before;
+
+            final JsonNode versions = ask("GET <it>/versions").path("Versions");
+            assertEquals(
+                    List.of(versions.get(1), versions.get(2)),
+                    listed.path("Functions").valueStream().toList());
+            assertEquals(usage.path("FunctionCount"), now.path("FunctionCount"));
+            assertEquals(
+                    usage.path("TotalCodeSize").asLong()
+                            + 2 * versions.at("/2/CodeSize").asLong()
+                            - versions.at("/1/CodeSize").asLong(),
+                    now.path("TotalCodeSize").asLong());
+            // Through the log, each of the two requests would need more than 40 entries.
+            assertTrue(entries < 80, entries + " log entries");
+        }
+    }
+
+    @Test
+    void shouldLeaveNoDescriptionForAVersionThatWasNotMade() {
+        ask("POST <functions> {<new>,Publish:true}");
+        assertEquals(
+                "1", ask("POST <it>/versions {Description:'unused'}").path("Version").asText());
+        assertEquals(
+                "",
+                ask("PUT <it>/code {ZipFile:'<other>',Publish:true}").path("Description").asText());
+    }
 }

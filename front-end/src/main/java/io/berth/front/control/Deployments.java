@@ -1,0 +1,101 @@
+package io.berth.front.control;
+
+import io.berth.client.AdminClient;
+import io.berth.client.AdminReply;
+import io.berth.client.AdminVersions;
+import io.berth.client.DeployOptions;
+import io.berth.client.FunctionInfo;
+import io.berth.client.FunctionSettings;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.LambdaError;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.wire.Qualifier;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/** Deploys a function and optionally publishes it, so that a refused request changes nothing. */
+final class Deployments {
+    private final Catalog catalog;
+
+    Deployments(final Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    /**
+     * @param plan checks the request and returns the new settings; it may run several times.
+     * @return the name of the published version, or else of the function.
+     */
+    FunctionName deploy(
+            final FunctionName name,
+            final boolean publishes,
+            final Function<StoredFunction, FunctionSettings> plan) {
+        if (!publishes) {
+            catalog.change(name, function -> Catalog.Change.deploy(plan.apply(function)));
+            return name;
+        }
+        final int version =
+                catalog.cell.ask(AdminClient::featureLevel) >= DeployOptions.FEATURE_LEVEL
+                        ? catalog.change(name, function -> atOnce(plan.apply(function)))
+                        : inTwoSteps(name, plan);
+        return name.withQualifier(Qualifier.nameOf(version));
+    }
+
+    private static Catalog.Change atOnce(final FunctionSettings settings) {
+        return (cell, read) -> cell.deploy(read, settings, DeployOptions.PUBLISH);
+    }
+
+    /** An older cluster needs two log entries, so the limit of versions is checked beforehand. */
+    private int inTwoSteps(
+            final FunctionName name, final Function<StoredFunction, FunctionSettings> plan) {
+        final AtomicReference<FunctionSettings> deployed = new AtomicReference<>();
+        catalog.change(
+                name,
+                function -> {
+                    deployed.set(plan.apply(function));
+                    return exceedsVersions(function, deployed.get())
+                            ? (cell, read) -> new AdminReply(0, 0, RejectReason.TOO_MANY_FUNCTIONS)
+                            : Catalog.Change.deploy(deployed.get());
+                });
+        try {
+            return catalog.change(name, function -> publication(function, deployed.get()));
+        } catch (final LambdaError ex) {
+            throw new LambdaError(
+                    ex.status(),
+                    ex.type(),
+                    "The code was deployed to $LATEST, but publishing it failed: "
+                            + ex.getMessage());
+        }
+    }
+
+    /** Never publishes code that another request has deployed in between. */
+    private Catalog.Change publication(
+            final StoredFunction function, final FunctionSettings deployed) {
+        if (!catalog.describe(function).settings().code().equals(deployed.code())) {
+            throw Catalog.inProgress(function.name());
+        }
+        return AdminVersions::publish;
+    }
+
+    private boolean exceedsVersions(final StoredFunction function, final FunctionSettings wanted) {
+        final List<Qualifier> versions = function.versions().versions();
+        if (versions.size() <= Qualifier.MAX_VERSIONS) {
+            return false;
+        }
+        // Publishing what the newest version already runs needs no room.
+        final FunctionInfo newest =
+                catalog.describe(function.as(versions.get(versions.size() - 1).name()));
+        return !sandboxOf(newest.settings()).equals(sandboxOf(wanted))
+                || newest.perSandbox() != catalog.describe(function).perSandbox();
+    }
+
+    private static List<Object> sandboxOf(final FunctionSettings settings) {
+        return List.of(
+                settings.kind(),
+                settings.code(),
+                settings.memoryMb(),
+                settings.timeoutNs(),
+                settings.expectedStartUpNs(),
+                settings.labels());
+    }
+}
