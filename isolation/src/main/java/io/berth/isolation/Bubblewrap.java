@@ -88,6 +88,14 @@ final class Bubblewrap implements Confinement {
                 sealed.add(target);
             }
         }
+        for (final Path masked : GuestFiles.MASKED) {
+            if (Files.isDirectory(masked)) {
+                options.addAll(List.of("--tmpfs", masked.toString()));
+                sealed.add(masked.toString());
+            } else {
+                options.addAll(List.of("--dev-bind", "/dev/null", masked.toString()));
+            }
+        }
         sealed.forEach(target -> options.addAll(List.of("--remount-ro", target)));
         return options;
     }

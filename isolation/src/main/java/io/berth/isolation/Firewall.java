@@ -15,6 +15,14 @@ final class Firewall {
     /** A node's ports follow its ingress. */
     private static final int FURTHER_NODE_PORTS = 4;
 
+    /** Instance metadata and host agents outside the link-local range: Alibaba, Azure, Oracle. */
+    private static final List<String> CLOUD_IPV4 =
+            List.of("100.100.100.200", "168.63.129.16", "192.0.0.192");
+
+    /** The same over IPv6: Google, Oracle, Scaleway, Akamai. */
+    private static final List<String> CLOUD_IPV6 =
+            List.of("fd20:ce::254", "fd00:c1::a9fe:a9fe", "fd00:42::42", "fd00:a9fe:a9fe::1");
+
     /**
      * A worker does not know the other workers and the clients. So the usual ports are closed on
      * every address, and so is the frame that every Aeron stream begins with: length 40, version 0,
@@ -45,6 +53,8 @@ final class Firewall {
                 meta l4proto { tcp, udp } th dport 53 accept
                 ip daddr { 0.0.0.0/8, 127.0.0.0/8, 169.254.0.0/16, 224.0.0.0/3 } goto refuse
                 ip6 daddr { ::/80, fd00::/64, fd00:ec2::/32, fe80::/10, ff00::/8 } goto refuse
+                ip daddr { %6$s } goto refuse
+                ip6 daddr { %7$s } goto refuse
                 meta l4proto { tcp, udp } th dport { 20110-20114, 20210-20211 } goto refuse
                 meta l4proto udp @th,64,40 0x2800000000 @th,112,16 0x0500 goto refuse
             %5$s
@@ -77,7 +87,9 @@ final class Firewall {
                 Router.RUNTIME_API_PORT,
                 Uplink.DEVICE,
                 lines(open, "accept"),
-                lines(closed(settings, ofHost), "goto refuse"));
+                lines(closed(settings, ofHost), "goto refuse"),
+                String.join(", ", CLOUD_IPV4),
+                String.join(", ", CLOUD_IPV6));
     }
 
     private static List<String> closed(

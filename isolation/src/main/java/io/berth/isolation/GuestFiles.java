@@ -31,6 +31,26 @@ final class GuestFiles {
                     "/etc/pki/tls/cert.pem",
                     "/etc/ca-certificates/extracted");
 
+    /** What runc's default configuration masks in /proc, and the kernel's symbols and settings. */
+    static final List<Path> MASKED =
+            Stream.of(
+                            "acpi",
+                            "asound",
+                            "cmdline",
+                            "config.gz",
+                            "kallsyms",
+                            "kcore",
+                            "key-users",
+                            "keys",
+                            "latency_stats",
+                            "sched_debug",
+                            "scsi",
+                            "timer_list",
+                            "timer_stats")
+                    .map(name -> Path.of("/proc", name))
+                    .filter(Files::exists)
+                    .toList();
+
     /** The rest of /etc may hold secrets. */
     private static final Pattern OF_ETC =
             Pattern.compile(

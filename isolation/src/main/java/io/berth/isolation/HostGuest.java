@@ -42,7 +42,10 @@ final class HostGuest implements Guest {
     private volatile Consumer<Channel> connections = Channel::close;
     private GuestCpu cpu;
     private volatile boolean frozen;
-    private boolean ending;
+    private volatile boolean ending;
+
+    /** Held while the freezer is written, which can block. {@link #kill} never waits for it. */
+    private final Object freezer = new Object();
 
     HostGuest(final HostLauncher.Parts parts, final long serial, final Executor threads)
             throws IOException {
@@ -150,6 +153,8 @@ final class HostGuest implements Guest {
 
     /** The first process inside may not be there yet. The one outside ends after all of them. */
     private void killUntilGone() {
+        // On cgroups v1, a frozen process does not die.
+        setFrozen(false);
         // Without a cgroup, the time of processes that die with their namespace is lost.
         cpu.read();
         for (int kills = 0; process.isAlive(); kills++) {
@@ -192,21 +197,22 @@ final class HostGuest implements Guest {
         }
     }
 
-    /** Whether this is the first to ask. From now on it is never frozen. */
+    /** Whether this is the first to ask. From now on it is never frozen again. */
     private synchronized boolean beginEnding() {
-        setFrozen(false);
         final boolean first = !ending;
         ending = true;
         return first;
     }
 
-    private synchronized void setFrozen(final boolean wanted) {
-        if (frozen != wanted && !ending) {
-            try {
-                limits.setFrozen(wanted);
-                frozen = wanted;
-            } catch (final IOException refused) {
-                parts.warnings().accept(refused.getMessage());
+    private void setFrozen(final boolean wanted) {
+        synchronized (freezer) {
+            if (frozen != wanted && !(wanted && ending)) {
+                try {
+                    limits.setFrozen(wanted);
+                    frozen = wanted;
+                } catch (final IOException refused) {
+                    parts.warnings().accept(refused.getMessage());
+                }
             }
         }
     }

@@ -143,6 +143,7 @@ final class Runc implements Confinement {
             linux.put("gidMappings", same);
         }
         linux.put("namespaces", namespaces.stream().map(type -> Map.of("type", type)).toList());
+        linux.put("maskedPaths", GuestFiles.MASKED.stream().map(Path::toString).toList());
         linux.put(
                 "readonlyPaths",
                 List.of("/proc/sys", "/proc/sysrq-trigger", "/proc/irq", "/proc/bus"));

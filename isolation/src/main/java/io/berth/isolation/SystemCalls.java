@@ -2,6 +2,7 @@ package io.berth.isolation;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -16,13 +17,17 @@ final class SystemCalls {
     private static final int ENOSYS = 38;
 
     private static final int CLONE_NEWUSER = 0x1000_0000;
-    private static final int AF_VSOCK = 40;
+
+    /** The socket families that functions may use: Unix, IPv4, IPv6 and netlink. */
+    private static final List<Integer> FAMILIES = List.of(1, 2, 10, 16);
+
+    /** The kernel has fewer families than this, and refuses higher numbers itself. */
+    private static final int FAMILY_BOUND = 128;
 
     static final List<Refusal> REFUSED =
-            List.of(
+            withSockets(
                     new Refusal("clone", 56, 220, EPERM, CLONE_NEWUSER, CLONE_NEWUSER),
                     new Refusal("unshare", 272, 97, EPERM, CLONE_NEWUSER, CLONE_NEWUSER),
-                    new Refusal("socket", 41, 198, EPERM, -1, AF_VSOCK),
                     new Refusal("clone3", 435, 435, ENOSYS, 0, 0),
                     new Refusal("io_uring_setup", 425, 425, ENOSYS, 0, 0),
                     new Refusal("add_key", 248, 217, EPERM, 0, 0),
@@ -52,6 +57,23 @@ final class SystemCalls {
     record Refusal(String name, int onX86, int onArm, int errno, int mask, int value) {}
 
     private SystemCalls() {}
+
+    private static List<Refusal> withSockets(final Refusal... others) {
+        final List<Refusal> all = new ArrayList<>(List.of(others));
+        refuseFamilies(0, FAMILY_BOUND, all);
+        return List.copyOf(all);
+    }
+
+    /** Covers the other families with aligned blocks, because a refusal compares under a mask. */
+    private static void refuseFamilies(final int first, final int count, final List<Refusal> all) {
+        if (FAMILIES.stream().noneMatch(family -> family >= first && family < first + count)) {
+            all.add(new Refusal("socket", 41, 198, EPERM, -count, first));
+            all.add(new Refusal("socketpair", 53, 199, EPERM, -count, first));
+        } else if (count > 1) {
+            refuseFamilies(first, count / 2, all);
+            refuseFamilies(first + count / 2, count / 2, all);
+        }
+    }
 
     /** The filter for this processor. Calls in the manner of another are all refused. */
     static byte[] filter() {

@@ -197,6 +197,7 @@ class LauncherContractTest {
                 ls -d /tmp/other /etc/shadow /sys/fs /run
                 echo $(grep -E 'CapPrm|NoNewPrivs' /proc/self/status) $(ls /proc/self/fd)
                 unshare --user true || echo no namespace
+                cat /proc/{cmdline,config.gz,kallsyms,keys,timer_list} | wc -c
                 head -c 40M /dev/zero >/tmp/new || du -m /tmp/new | cut -f1
                 """;
         assertEquals(
@@ -206,6 +207,7 @@ class LauncherContractTest {
                 writes /dev/shm/new
                 CapPrm: 0000000000000000 NoNewPrivs: 1 0 1 2 3
                 no namespace
+                0
                 32""",
                 Scripts.outputOf(
                                 scripts.start(
