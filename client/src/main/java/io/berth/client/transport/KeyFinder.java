@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,7 +33,7 @@ public final class KeyFinder {
             file = path(System.getProperty("berth.key", System.getenv("BERTH_KEY")));
         }
         if (file == null) {
-            file = ofLocalCluster(ingress);
+            file = firstOwnKey(localLinks(ingress));
         }
         if (file == null && Files.exists(usersFile())) {
             file = usersFile();
@@ -65,13 +66,13 @@ public final class KeyFinder {
         return links;
     }
 
-    private static Path ofLocalCluster(final String ingress) {
-        for (final Path link : localLinks(ingress)) {
+    static Path firstOwnKey(final List<Path> links) {
+        for (final Path link : links) {
             try {
-                // Anybody can make a link there, also to a key that is not theirs.
+                // Anybody can make a link there, to a key of their own or to somebody else's.
                 if (Files.isReadable(link)
-                        && Files.getOwner(link, LinkOption.NOFOLLOW_LINKS)
-                                .equals(Files.getOwner(link))) {
+                        && isThisUser(Files.getOwner(link, LinkOption.NOFOLLOW_LINKS))
+                        && isThisUser(Files.getOwner(link))) {
                     return link.toRealPath();
                 }
             } catch (final IOException ignored) {
@@ -79,6 +80,13 @@ public final class KeyFinder {
             }
         }
         return null;
+    }
+
+    /** A user without a name, as in many containers, is known only as the owner of this process. */
+    private static boolean isThisUser(final UserPrincipal owner) throws IOException {
+        final Path process = Path.of("/proc/self");
+        return owner.getName().equals(System.getProperty("user.name"))
+                || Files.exists(process) && owner.equals(Files.getOwner(process));
     }
 
     /** As a shell would have read it, which an environment file does not. */
