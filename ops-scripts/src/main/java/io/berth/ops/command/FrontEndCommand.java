@@ -81,6 +81,13 @@ public final class FrontEndCommand {
             AccessKeys.loadOrMake(accessKeys);
             HostSettings.giveToService(accessKeys);
             write(settings, draft -> FrontEndSettings.load(draft, warning -> {}));
+            final HostAddress kept = http == null ? storedAddress(served, self.port()) : null;
+            if (kept != null && !kept.isHere()) {
+                output.err()
+                        .printf(
+                                "berth: this host does not have the address of %s=%s; change it with --update --http %s%n",
+                                HttpAddress.KEY, served, self.host() + ':' + kept.port());
+            }
             out.printf("front end at %s; its key: %s%n", served, key);
             printFirewall(
                     "",

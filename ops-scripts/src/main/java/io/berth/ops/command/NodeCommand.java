@@ -1,6 +1,5 @@
 package io.berth.ops.command;
 
-import io.berth.metrics.HttpAddress;
 import io.berth.node.NodeAccess;
 import io.berth.node.NodeConfiguration;
 import io.berth.ops.Subcommands;
@@ -11,6 +10,7 @@ import io.berth.wire.PublicKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
@@ -33,6 +33,7 @@ public final class NodeCommand {
     static final class InitCommand extends SetUpCommand {
         private static final int PORTS = 5;
         private static final String ID = "berth.node.id";
+        private static final String MEMBERS = "berth.cluster.members";
 
         @Option(
                 names = "--nodes",
@@ -88,7 +89,7 @@ public final class NodeCommand {
             final HostAddress self = nodes.get(place);
             settings.set(ID, place, null);
             settings.set(
-                    "berth.cluster.members",
+                    MEMBERS,
                     IntStream.range(0, nodes.size())
                             .mapToObj(node -> node + "," + HostAddress.join(ports(nodes.get(node))))
                             .collect(Collectors.joining("|")),
@@ -98,7 +99,8 @@ public final class NodeCommand {
                     "berth.keys.operator",
                     operator == null ? null : PublicKey.parse(operator),
                     null);
-            final String served = settings.set(HttpAddress.KEY, http, self.plus(1));
+            final String served =
+                    httpAddress(settings, formerHttpAddress(settings, place), self.plus(1));
             checkChanges(settings);
             write(settings, NodeConfiguration::load);
             final Path data = NodeConfiguration.load(file()).nodeDir();
@@ -134,6 +136,18 @@ public final class NodeCommand {
             out.printf(
                     "%nA new cell begins once all its nodes run. Then, as its operator:%n  berth cluster status --ingress %s%n",
                     quoted(HostAddress.join(nodes)));
+        }
+
+        private static HostAddress formerHttpAddress(final HostSettings settings, final int place) {
+            for (final String member :
+                    Objects.toString(settings.stored(MEMBERS), "").split("\\|")) {
+                final String[] fields = member.split(",");
+                if (fields.length > 1 && fields[0].strip().equals(Integer.toString(place))) {
+                    final HostAddress ingress = storedAddress(fields[1], NODE_PORT);
+                    return ingress == null ? null : ingress.plus(1);
+                }
+            }
+            return null;
         }
 
         private static List<HostAddress> ports(final HostAddress node) {

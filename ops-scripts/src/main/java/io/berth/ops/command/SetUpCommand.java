@@ -1,6 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.config.ConfigurationException;
+import io.berth.metrics.HttpAddress;
 import io.berth.node.NodeStartException;
 import io.berth.ops.UserError;
 import io.berth.ops.install.HostAddress;
@@ -96,6 +97,37 @@ abstract class SetUpCommand extends WritingCommand {
                         key,
                         data == null ? null : data.toAbsolutePath().normalize().resolve(name),
                         Path.of("/var/lib/berth", kind, name)));
+    }
+
+    /**
+     * Sets the HTTP address. Unless one is given, a stored address follows the address of the
+     * process: its host if that was the same, and its port if that was the default too.
+     *
+     * @param former the default that went with the stored settings, or null.
+     */
+    String httpAddress(
+            final HostSettings settings, final HostAddress former, final HostAddress now) {
+        final String stored = settings.stored(HttpAddress.KEY);
+        String wanted = http;
+        if (wanted == null
+                && former != null
+                && stored != null
+                && stored.startsWith(former.host() + ':')) {
+            wanted =
+                    stored.equals(former.toString())
+                            ? now.toString()
+                            : now.host() + stored.substring(former.host().length());
+        }
+        return settings.set(HttpAddress.KEY, wanted, now);
+    }
+
+    /** Returns the address in a stored setting, or null if there is none that can be read. */
+    static HostAddress storedAddress(final String text, final int defaultPort) {
+        try {
+            return text == null ? null : HostAddress.read("", text, defaultPort);
+        } catch (final UserError malformed) {
+            return null;
+        }
     }
 
     /** Before anything is made. */

@@ -1,7 +1,6 @@
 package io.berth.ops.command;
 
 import io.berth.client.transport.IngressEndpoints;
-import io.berth.metrics.HttpAddress;
 import io.berth.ops.Subcommands;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
@@ -94,7 +93,9 @@ public final class WorkerCommand {
             final Path key = directory(settings, "berth.worker.key", "worker.key");
             final Path code = directory(settings, "berth.worker.code.dir", "code");
             final Path logs = directory(settings, "berth.worker.function.log.dir", "functions");
-            final String served = settings.set(HttpAddress.KEY, http, self);
+            final String served =
+                    httpAddress(
+                            settings, storedAddress(settings.stored(ENDPOINT), WORKER_PORT), self);
             checkChanges(settings);
             HostSettings.makeDirectories(code);
             HostSettings.makeForService(logs);

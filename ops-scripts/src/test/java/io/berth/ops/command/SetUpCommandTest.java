@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.node.NodeConfiguration;
 import io.berth.ops.BerthCommand;
+import io.berth.ops.install.HostSettings;
 import io.berth.wire.Identity;
 import io.berth.worker.WorkerContext;
 import java.io.ByteArrayOutputStream;
@@ -123,5 +124,23 @@ class SetUpCommandTest {
         final String said = run(2, line);
         assertTrue(said.contains(cause) && said.lines().count() == 1, said);
         assertFalse(Files.exists(file()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+        node init --open --id 0 --nodes           | 192.0.2.1                       | 192.0.2.9:20111
+        node init --open --id 0 --nodes           | 192.0.2.1 --http 192.0.2.1:8080 | 192.0.2.9:8080
+        node init --open --id 0 --nodes           | 192.0.2.1 --http 127.0.0.1:8080 | 127.0.0.1:8080
+        worker join w --nodes 192.0.2.5 --address | 192.0.2.1                       | 192.0.2.9:20210
+        """)
+    void shouldLetAnHttpAddressFollowTheAddressThatItWasMadeFrom(
+            final String command, final String before, final String expected) {
+        run(0, command + " " + before);
+        run(0, command + " 192.0.2.9 --update");
+
+        assertEquals(expected, new HostSettings(file()).stored("berth.http.address"));
     }
 }
