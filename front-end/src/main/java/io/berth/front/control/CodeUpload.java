@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
@@ -21,9 +22,12 @@ final class CodeUpload implements AutoCloseable {
     /** Lambda's limit: the largest zip in base64, and some settings. */
     static final int MAX_BODY = 70_167_211;
 
-    /** All but the zip becomes a tree, which takes many times the bytes of its text. */
+    /**
+     * All but the zip becomes a tree, which takes many times the bytes of its text. Every valid
+     * environment fits, and so does one that is somewhat too large, which gets its own error.
+     */
     private static final StreamReadConstraints LIMITS =
-            StreamReadConstraints.builder().maxTokenCount(4_096).maxStringLength(32 << 10).build();
+            StreamReadConstraints.builder().maxTokenCount(32_768).maxStringLength(1 << 20).build();
 
     private Path file;
 
@@ -33,6 +37,9 @@ final class CodeUpload implements AutoCloseable {
                 throw LambdaError.invalidContent("The request body must be a JSON object.");
             }
             return new Input(object(parser));
+        } catch (final StreamConstraintsException ex) {
+            throw LambdaError.invalidParameter(
+                    "The settings in this request are too large. An environment may have at most 32 KiB.");
         } catch (final JsonProcessingException
                 | CharConversionException
                 | IllegalArgumentException ex) {

@@ -382,4 +382,26 @@ class ControlPlaneTest {
                 "",
                 ask("PUT <it>/code {ZipFile:'<other>',Publish:true}").path("Description").asText());
     }
+
+    @Test
+    void shouldJudgeAnEnvironmentByItsSizeAlone() {
+        final String many =
+                IntStream.range(0, 4_000)
+                        .mapToObj(i -> "v" + i + ":'x'")
+                        .collect(Collectors.joining(","));
+        for (final int length : List.of(33_000, 2 << 20)) {
+            final HttpResponse<String> refused =
+                    send("POST <functions> {<new>,Environment:{Variables:{v:'"
+                                    + "x".repeat(length)
+                                    + "'}}}")
+                            .join();
+            assertEquals(400, refused.statusCode());
+            assertTrue(refused.body().contains("environment"), refused.body());
+        }
+        assertEquals(
+                4_000,
+                ask("POST <functions> {<new>,Environment:{Variables:{" + many + "}}}")
+                        .at("/Environment/Variables")
+                        .size());
+    }
 }
