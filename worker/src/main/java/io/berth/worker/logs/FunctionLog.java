@@ -1,9 +1,11 @@
 package io.berth.worker.logs;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.Queue;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
@@ -17,7 +19,7 @@ final class FunctionLog {
     /** Notes may overdraw by this. Output goes on when there is as much again. */
     private static final long MARGIN_BYTES = 256 << 10;
 
-    /** Whoever prints such a part of a file before the writer comes has to write it. */
+    /** A batch of such a part of a file is handed to the writer without delay. */
     private static final int BATCHES_PER_FILE = 16;
 
     /** Guarded by {@link FunctionLogs}. */
@@ -25,26 +27,33 @@ final class FunctionLog {
 
     private final RotatingFile file;
     private final LogClock clock;
-    private final Executor soon;
+    private final LogWriter writer;
+    private final Queue<ByteBuffer> fullBatches = new ArrayDeque<>();
     private final LineFormat format = new LineFormat();
     private ExpandableArrayBuffer batch;
     private int batchLength;
     private long allowance = BURST_BYTES;
     private long refilledMs;
     private long leftOut;
+    private boolean isDiskSlow;
 
-    FunctionLog(final RotatingFile file, final LogClock clock, final Executor soon) {
+    FunctionLog(final RotatingFile file, final LogClock clock, final LogWriter writer) {
         this.file = file;
         this.clock = clock;
-        this.soon = soon;
+        this.writer = writer;
     }
 
     synchronized boolean takesOutput() {
-        return refill() > (leftOut == 0 ? 0 : MARGIN_BYTES);
+        return hasRoom() && refill() > (leftOut == 0 ? 0 : MARGIN_BYTES);
     }
 
     synchronized boolean takesNotes() {
-        return refill() > -MARGIN_BYTES;
+        return hasRoom() && refill() > -MARGIN_BYTES;
+    }
+
+    /** Behind a slow disk, only the functions that print much lose lines. */
+    private boolean hasRoom() {
+        return fullBatches.isEmpty() || !writer.isOverloaded();
     }
 
     private long refill() {
@@ -57,6 +66,7 @@ final class FunctionLog {
 
     synchronized void leaveOut(final long bytes) {
         leftOut += bytes;
+        isDiskSlow |= bytes > 0 && !hasRoom();
     }
 
     synchronized void tellLeftOut() {
@@ -64,54 +74,66 @@ final class FunctionLog {
             final byte[] text =
                     ("berth: "
                                     + leftOut
-                                    + " bytes left out: the function prints more than 1 MB a second")
+                                    + " bytes left out: "
+                                    + (isDiskSlow
+                                            ? "the disk of the worker is too slow"
+                                            : "the function prints more than 1 MB a second"))
                             .getBytes(StandardCharsets.US_ASCII);
             leftOut = 0;
+            isDiskSlow = false;
             add(LineFormat.NO_CALL, text, text.length);
         }
     }
 
     /** One line. */
-    void append(final byte[] label, final byte[] text, final int textLength) {
-        if (add(label, text, textLength) >= file.maxBytes() / BATCHES_PER_FILE) {
-            flush();
+    synchronized void append(final byte[] label, final byte[] text, final int textLength) {
+        final boolean endsWithReturn = textLength > 0 && text[textLength - 1] == '\r';
+        add(label, text, textLength - (endsWithReturn ? 1 : 0));
+        if (batchLength >= file.maxBytes() / BATCHES_PER_FILE) {
+            closeBatch();
+            writer.now(this::flush);
         }
     }
 
-    private synchronized int add(final byte[] label, final byte[] text, final int textLength) {
+    private synchronized void closeBatch() {
+        if (batch != null) {
+            fullBatches.add(ByteBuffer.wrap(batch.byteArray(), 0, batchLength));
+            writer.countPending(batch.capacity());
+            batch = null;
+            batchLength = 0;
+        }
+    }
+
+    private synchronized ByteBuffer nextBatch() {
+        return fullBatches.poll();
+    }
+
+    private void add(final byte[] label, final byte[] text, final int textLength) {
         tellLeftOut();
         if (batch == null) {
-            soon.execute(this::flush);
+            writer.soon(this::flush);
             batch = new ExpandableArrayBuffer();
         }
         int at = batchLength;
         at += batch.putStringWithoutLengthAscii(at, format.time(clock.nowMs()));
         batch.putBytes(at, label);
         at += label.length;
-        batch.putBytes(at, text, 0, textLength);
-        at += textLength;
+        at = ControlPictures.encode(text, textLength, batch, at);
         batch.putByte(at++, (byte) '\n');
         allowance -= at - batchLength;
         batchLength = at;
-        return at;
     }
 
     void flush() {
         synchronized (file) {
-            final ExpandableArrayBuffer lines;
-            final int length;
-            synchronized (this) {
-                lines = batch;
-                length = batchLength;
-                batch = null;
-                batchLength = 0;
-            }
-            try {
-                if (length > 0) {
-                    file.append(lines.byteArray(), length);
+            closeBatch();
+            for (ByteBuffer lines = nextBatch(); lines != null; lines = nextBatch()) {
+                try {
+                    file.append(lines.array(), lines.limit());
+                } catch (final IOException ignored) { // A full disk must not end a function.
+                } finally {
+                    writer.countPending(-lines.capacity());
                 }
-            } catch (final IOException ignored) {
-                // A full disk must not end a function.
             }
         }
     }

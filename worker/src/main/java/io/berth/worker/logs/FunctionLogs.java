@@ -8,10 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
@@ -27,7 +23,6 @@ public final class FunctionLogs implements AutoCloseable {
     /** Beyond so many files, those go that were written to least recently and are not in use. */
     static final int MAX_FILES = 128;
 
-    private static final long WRITE_DELAY_MS = 50;
     private static final Pattern OURS = Pattern.compile("[A-Za-z0-9_-]+-[0-9a-f]+\\.log(\\.1)?");
     private static final Pattern NOT_PLAIN = Pattern.compile("[^A-Za-z0-9_-]");
 
@@ -36,11 +31,16 @@ public final class FunctionLogs implements AutoCloseable {
     private final int maxFiles;
     private final LogClock clock;
     private final Map<String, FunctionLog> inUse = new ConcurrentHashMap<>();
-    private final Executor soon;
+    private final LogWriter writer;
 
     /** Where the directory can't be written, only tails are kept. */
     public FunctionLogs(final Path directory) {
-        this(directory, MAX_FILE_BYTES, MAX_FILES, System::currentTimeMillis, writer());
+        this(
+                directory,
+                MAX_FILE_BYTES,
+                MAX_FILES,
+                System::currentTimeMillis,
+                LogWriter.onOwnThread());
     }
 
     FunctionLogs(
@@ -48,27 +48,12 @@ public final class FunctionLogs implements AutoCloseable {
             final long maxFileBytes,
             final int maxFiles,
             final LongSupplier wallMs,
-            final Executor soon) {
-        this.soon = soon;
+            final LogWriter writer) {
+        this.writer = writer;
         this.directory = directory;
         this.maxFileBytes = maxFileBytes;
         this.maxFiles = maxFiles;
         clock = new LogClock(wallMs);
-    }
-
-    /** Its thread is not to belong to the function that happens to print first. */
-    private static Executor writer() {
-        final ThreadGroup group = Thread.currentThread().getThreadGroup();
-        final ScheduledExecutorService writer =
-                Executors.newSingleThreadScheduledExecutor(
-                        work -> {
-                            final Thread thread =
-                                    new Thread(group, work, "berth-log-writer", 0, false);
-                            thread.setContextClassLoader(null);
-                            thread.setDaemon(true);
-                            return thread;
-                        });
-        return work -> writer.schedule(work, WRITE_DELAY_MS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -90,7 +75,7 @@ public final class FunctionLogs implements AutoCloseable {
         return new SandboxLog(
                 log,
                 () ->
-                        soon.execute(
+                        writer.soon(
                                 () -> {
                                     settle(log);
                                     release(name);
@@ -107,7 +92,7 @@ public final class FunctionLogs implements AutoCloseable {
         return new FunctionLog(
                 new RotatingFile(directory.resolve(name), maxFileBytes, this::makeRoom),
                 clock,
-                soon);
+                writer);
     }
 
     private synchronized void release(final String name) {

@@ -36,7 +36,11 @@ public final class LineFormat {
         final StringBuilder label = new StringBuilder("\t").append(call.placedId()).append('\t');
         final String id = call.requestId();
         for (int i = 0; i < Math.min(id.length(), LogQuery.MOST_ID_LENGTH); i++) {
-            label.append(Character.isISOControl(id.charAt(i)) ? '?' : id.charAt(i));
+            label.append(
+                    Character.isISOControl(id.charAt(i))
+                                    || Character.getType(id.charAt(i)) == Character.FORMAT
+                            ? '?'
+                            : id.charAt(i));
         }
         return label.append('\t').toString().getBytes(StandardCharsets.UTF_8);
     }
@@ -61,7 +65,13 @@ public final class LineFormat {
         final String rest = line.substring(TIME_LENGTH + 1, end);
         final String[] parts = rest.split("\t", 3);
         return line.charAt(TIME_LENGTH) == '\t' && parts.length == 3
-                ? new LogLine(timeMs, worker, function, parts[0], parts[1], parts[2])
-                : new LogLine(timeMs, worker, function, "", "", rest);
+                ? new LogLine(
+                        timeMs,
+                        worker,
+                        function,
+                        parts[0],
+                        parts[1],
+                        ControlPictures.decode(parts[2]))
+                : new LogLine(timeMs, worker, function, "", "", ControlPictures.decode(rest));
     }
 }

@@ -38,6 +38,7 @@ final class RotatingFile {
             Files.move(path, predecessor, StandardCopyOption.REPLACE_EXISTING);
         }
         if (!Files.exists(path)) {
+            Files.createDirectories(path.toAbsolutePath().getParent());
             makeRoom.run();
         }
         // No channel, which an interrupt of the function would close.

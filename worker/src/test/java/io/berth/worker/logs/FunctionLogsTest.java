@@ -46,7 +46,13 @@ class FunctionLogsTest {
     }
 
     private void start(final Path place, final long maxFileBytes) {
-        logs = new FunctionLogs(place, maxFileBytes, 3, () -> nowMs, writer::add);
+        logs =
+                new FunctionLogs(
+                        place,
+                        maxFileBytes,
+                        3,
+                        () -> nowMs,
+                        new LogWriter(writer::add, writer::add));
         log = logs.open("f", 1);
     }
 
@@ -63,7 +69,7 @@ class FunctionLogsTest {
         write();
 
         assertEquals(
-                "T starting\nT\t11\treq-a\tone\r\nT\t11\treq-a\ttwo\nT \t11\treq-a\tposing\n"
+                "T starting\nT\t11\treq-a\tone\nT\t11\treq-a\ttwo\nT \t11\treq-a\tposing\n"
                         .replace("T", "2027-01-15T08:00:00.000Z"),
                 Files.readString(directory.resolve("f-1.log")));
         assertEquals(List.of("one", "two"), texts(find("11", 0, 10)));
@@ -246,5 +252,50 @@ class FunctionLogsTest {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         }
+    }
+
+    @Test
+    void shouldKeepControlCharactersOutOfTheFileAndRestoreThem() throws IOException {
+        final String text = (char) 0x1B + "[31mred\rforged\t␛␢ü";
+        log.begin(SECOND);
+        print(log, text + "\n");
+        write();
+
+        assertEquals(
+                "2027-01-15T08:00:00.000Z\t12\treq-b\t␛[31mred␍forged\t␢␛␢␢ü\n",
+                Files.readString(directory.resolve("f-1.log")));
+        assertEquals(List.of(text), texts(find("12", 0, 10)));
+    }
+
+    @Test
+    void shouldCreateADeletedDirectoryAgain() throws IOException {
+        Files.delete(directory);
+        print(log, "one\n");
+        write();
+
+        assertEquals(List.of("f-1.log"), names());
+    }
+
+    @Test
+    void shouldNeverWriteOnThePrintingThreadAndBoundWhatWaitsForASlowDisk() throws IOException {
+        final byte[] line = ("x".repeat(1_023) + "\n").getBytes(UTF_8);
+        long taken = 0;
+        while (taken <= LogWriter.MAX_PENDING_BYTES && log.write(line, 0, line.length)) {
+            taken += line.length;
+            nowMs += 2;
+        }
+        assertEquals(List.of(), names());
+        assertTrue(
+                taken > FunctionLog.BURST_BYTES && taken <= LogWriter.MAX_PENDING_BYTES,
+                taken + " bytes");
+        assertTrue(logs.open("quiet", 2).write(line, 0, line.length));
+
+        write();
+        print(log, "again\n");
+        write();
+        final String file = Files.readString(directory.resolve("f-1.log"));
+        assertTrue(
+                file.contains("1024 bytes left out: the disk of the worker is too slow")
+                        && file.endsWith("again\n"));
     }
 }
