@@ -1,5 +1,6 @@
 package io.berth.worker.protocol;
 
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.wire.Qualifier;
@@ -28,6 +29,11 @@ final class Sandbox extends Timed {
     /** The stop does not end. */
     boolean stopStuck;
 
+    /** When it last became stuck. */
+    long stuckSinceNs;
+
+    final boolean isProcess;
+
     int running;
 
     int listIndexInTable;
@@ -45,6 +51,7 @@ final class Sandbox extends Timed {
 
     Sandbox(final StartSandboxDecoder command, final long nowNs) {
         id = command.sandboxId();
+        isProcess = command.kind() == SandboxKind.PROCESS;
         functionId = command.functionId();
         functionVersion = (int) command.functionVersion();
         publishedVersion = Qualifier.versionIn(command.name());

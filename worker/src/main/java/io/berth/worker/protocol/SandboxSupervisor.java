@@ -16,6 +16,8 @@ import java.nio.charset.StandardCharsets;
  * 21), decides revoke and cancel against begin (rules 20 and 22), and tells what is stuck.
  */
 final class SandboxSupervisor {
+    private static final long KILLED_PROCESS_GRACE_NS = 60_000_000_000L;
+
     private final Registration registration;
     private final SandboxRuntime runtime;
     private final EventSender events;
@@ -43,6 +45,23 @@ final class SandboxSupervisor {
         this.results = results;
         this.table = table;
         this.bookings = bookings;
+    }
+
+    /**
+     * Counts the stuck sandboxes that are not expected to end. A killed process cannot ignore its
+     * signal, but on a busy host it may have to wait long for a CPU.
+     */
+    int hopelessSandboxes(final long nowNs) {
+        int count = 0;
+        for (int i = 0, size = table.size(); i < size; i++) {
+            final Sandbox sandbox = table.at(i);
+            if (sandbox.isStuck()
+                    && (!sandbox.isProcess
+                            || nowNs - sandbox.stuckSinceNs > KILLED_PROCESS_GRACE_NS)) {
+                count++;
+            }
+        }
+        return count;
     }
 
     /**
@@ -418,7 +437,7 @@ final class SandboxSupervisor {
             if (due instanceof RunSlot slot) {
                 runDue(nowNs, slot);
             } else {
-                stopDue((Sandbox) due);
+                stopDue(nowNs, (Sandbox) due);
             }
             work++;
         }
@@ -438,7 +457,7 @@ final class SandboxSupervisor {
         answerEarly(nowNs, slot, told, body);
         slot.stuck = true;
         stuckRuns++;
-        recountStuck(slot.sandbox, wasStuck);
+        becameStuck(nowNs, slot.sandbox, wasStuck);
         event(
                 WorkerEventKind.STUCK,
                 slot.sandbox.id,
@@ -447,11 +466,18 @@ final class SandboxSupervisor {
                 nowNs - slot.begunNs);
     }
 
-    private void stopDue(final Sandbox sandbox) {
+    private void stopDue(final long nowNs, final Sandbox sandbox) {
         final boolean wasStuck = sandbox.isStuck();
         sandbox.stopStuck = true;
-        recountStuck(sandbox, wasStuck);
+        becameStuck(nowNs, sandbox, wasStuck);
         event(WorkerEventKind.STUCK, sandbox.id, 0, 0, 0);
+    }
+
+    private void becameStuck(final long nowNs, final Sandbox sandbox, final boolean wasStuck) {
+        if (!wasStuck) {
+            sandbox.stuckSinceNs = nowNs;
+        }
+        recountStuck(sandbox, wasStuck);
     }
 
     private void recountStuck(final Sandbox sandbox, final boolean wasStuck) {

@@ -374,7 +374,9 @@ public final class WorkerProtocol implements SandboxListener {
             drain.haltStuck();
             return work + 1;
         }
-        if (supervisor.stuckSandboxes() > registration.settings.maxStuck()) {
+        final int maxStuck = registration.settings.maxStuck();
+        if (supervisor.stuckSandboxes() > maxStuck
+                && supervisor.hopelessSandboxes(nowNs) > maxStuck) {
             drain.begin(nowNs, HaltReason.TOO_MANY_STUCK);
         }
         work +=

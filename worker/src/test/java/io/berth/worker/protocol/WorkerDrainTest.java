@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.payload.RefuseReason;
 import io.berth.schemas.payload.RunEnd;
+import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerEventKind;
 import org.junit.jupiter.api.Test;
 
@@ -123,5 +124,27 @@ class WorkerDrainTest {
         worker.after(2_100);
         assertEquals(4, worker.protocol.stuckSandboxes());
         assertFalse(worker.protocol.isDraining());
+    }
+
+    @Test
+    void shouldGiveKilledProcessesAMinuteBeforeItHalts() {
+        final WorkerFixture worker = WorkerFixture.registered();
+        worker.kind = SandboxKind.PROCESS;
+        for (int i = 1; i <= 5; i++) {
+            worker.sandbox(i);
+            worker.run(i, 10 + i);
+        }
+        for (int second = 0; second < 60; second++) {
+            worker.after(1_000);
+            worker.ackAll();
+        }
+        assertEquals(5, worker.protocol.stuckSandboxes());
+        assertFalse(worker.protocol.isDraining());
+
+        for (int second = 0; second < 6; second++) {
+            worker.after(1_000);
+            worker.ackAll();
+        }
+        assertTrue(worker.protocol.isDraining());
     }
 }
