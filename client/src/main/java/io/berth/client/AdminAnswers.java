@@ -21,6 +21,7 @@ import io.berth.schemas.protocol.TenantPageDecoder;
 import io.berth.schemas.protocol.VersionPageDecoder;
 import io.berth.schemas.protocol.WorkerPageDecoder;
 import io.berth.wire.RecordFields;
+import io.berth.wire.StartProblemText;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -187,7 +188,8 @@ final class AdminAnswers {
         final RejectReason reason = page.reason();
         final List<FunctionInfo> items = new ArrayList<>();
         for (final FunctionPageDecoder.FunctionsDecoder item : page.functions()) {
-            final String startProblem = problems.getOrDefault(item.functionId(), "");
+            final String startProblem =
+                    StartProblemText.printable(problems.getOrDefault(item.functionId(), ""));
             items.add(
                     RecordFields.read(
                             FunctionInfo.class,

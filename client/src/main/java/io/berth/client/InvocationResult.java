@@ -35,6 +35,8 @@ import java.util.concurrent.TimeUnit;
  * @param attributes of a function error; of a result if the call had attributes or was read as a
  *     stream.
  * @param version the published version that was called; 0: $LATEST.
+ * @param startProblem why the last start of a sandbox failed, if the call did not run for that
+ *     reason; otherwise empty. {@link io.berth.wire.StartProblemText} describes its form.
  */
 public record InvocationResult(
         ClientEnd end,
@@ -54,7 +56,50 @@ public record InvocationResult(
         long limitAllowed,
         String message,
         ResultAttributes attributes,
-        int version) {
+        int version,
+        String startProblem) {
+    /** Creates a result without a failed start. */
+    public InvocationResult(
+            final ClientEnd end,
+            final EndReason reason,
+            final byte[] payload,
+            final PlacementKind placementKind,
+            final long workerId,
+            final long invocationId,
+            final int attempts,
+            final long retryAfterNs,
+            final long placementLatencyNs,
+            final long totalNs,
+            final long runNs,
+            final EndReason cause,
+            final long limitOwnerId,
+            final long limitCurrent,
+            final long limitAllowed,
+            final String message,
+            final ResultAttributes attributes,
+            final int version) {
+        this(
+                end,
+                reason,
+                payload,
+                placementKind,
+                workerId,
+                invocationId,
+                attempts,
+                retryAfterNs,
+                placementLatencyNs,
+                totalNs,
+                runNs,
+                cause,
+                limitOwnerId,
+                limitCurrent,
+                limitAllowed,
+                message,
+                attributes,
+                version,
+                "");
+    }
+
     private static final byte[] EMPTY = new byte[0];
 
     /** Without attributes, of $LATEST. */
@@ -119,7 +164,18 @@ public record InvocationResult(
                 rejection.limitAllowed(),
                 outcome.text(function),
                 outcome.attributes(),
-                outcome.version());
+                outcome.version(),
+                startProblemOf(outcome));
+    }
+
+    private static String startProblemOf(final CallOutcome outcome) {
+        final boolean gaveUp =
+                outcome.end() == ClientEnd.NOT_RUN
+                        && (outcome.reason() == EndReason.START_FAILED
+                                || outcome.reason() == EndReason.DEADLINE);
+        return gaveUp && outcome.rejection().reason() == EndReason.START_FAILED
+                ? outcome.rejection().problem()
+                : "";
     }
 
     /** A call that ends here between two requests waited for what the last one was rejected for. */

@@ -18,6 +18,6 @@ public class BadCode extends IllegalArgumentException {
 
     /** Names in the line are the user's, and reach terminals. */
     public BadCode(final String line) {
-        super(line.replaceAll("\\p{Cc}", "?"));
+        super(line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?"));
     }
 }

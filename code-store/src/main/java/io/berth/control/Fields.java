@@ -43,7 +43,7 @@ public final class Fields {
 
     /** Empty where there is none. Without control characters: it may be printed. */
     public String text(final String name) {
-        return values.getProperty(name, "").replaceAll("\\p{Cc}", " ");
+        return values.getProperty(name, "").replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ");
     }
 
     public long number(final String name) throws IOException {

@@ -5,6 +5,7 @@ import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.Login;
 import io.berth.transport.WaitingIdleStrategy;
+import io.berth.wire.StartProblemText;
 import io.berth.worker.history.History;
 import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
@@ -212,7 +213,7 @@ public final class WorkerAgent implements Agent {
                 problem.functionId(),
                 problem.functionVersion(),
                 problem.isFinal(),
-                name + ": " + problem.text());
+                StartProblemText.of(name, problem.text()));
     }
 
     @Override

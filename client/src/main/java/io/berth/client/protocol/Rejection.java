@@ -1,6 +1,7 @@
 package io.berth.client.protocol;
 
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.wire.StartProblemText;
 
 /**
  * What the balancer said with a rejection: which limit, whose, what was in use, what it allows, and
@@ -23,7 +24,7 @@ public final class Rejection {
     /** What is said of a function before a request for it is rejected. */
     void heard(final long functionId, final String newProblem) {
         heardOf = functionId;
-        heard = newProblem;
+        heard = StartProblemText.printable(newProblem); // older workers leave that to the reader
     }
 
     /** Takes the values of one rejection. */

@@ -2,13 +2,11 @@ package io.berth.front.invoke;
 
 import com.fasterxml.jackson.core.JsonToken;
 import io.berth.client.InvocationResult;
-import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.front.http.Json;
+import io.berth.wire.StartProblemText;
 import java.io.IOException;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * How a function has failed, as the JSON that Lambda's callers read.
@@ -18,11 +16,6 @@ import java.util.regex.Pattern;
 record FunctionError(String type, byte[] json) {
     private static final String UNKNOWN_TYPE = "Function.Error";
 
-    /** Of a failed start the cell keeps one line, which has what the runtime said in it. */
-    private static final Pattern START_PROBLEM =
-            Pattern.compile(
-                    "(?:the last one on |\\): )\\S+: ([\\w.$]+): (.*?)(?:, retry after \\d+ ms)?$");
-
     /** What a runtime has posted stays as it is; all else is put into the same form. */
     static FunctionError of(final InvocationResult result, final String requestId) {
         final String named = result.attributes().errorType();
@@ -30,11 +23,12 @@ record FunctionError(String type, byte[] json) {
         if (isObject(result.payload())) {
             return new FunctionError(type, result.payload());
         }
-        final Matcher start = START_PROBLEM.matcher(result.message());
-        if (result.end() == ClientEnd.NOT_RUN && start.find()) {
-            final boolean isExit = start.group(1).equals("Runtime.ExitError");
+        final StartProblemText start = StartProblemText.parse(result.startProblem()).orElse(null);
+        if (start != null) {
+            final boolean isExit = start.errorType().equals("Runtime.ExitError");
             return of(
-                    start.group(1), isExit ? ofRequest(requestId, start.group(2)) : start.group(2));
+                    start.errorType(),
+                    isExit ? ofRequest(requestId, start.errorMessage()) : start.errorMessage());
         }
         return of(type, message(result, requestId));
     }

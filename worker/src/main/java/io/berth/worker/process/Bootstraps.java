@@ -51,12 +51,15 @@ final class Bootstraps {
             }
             case NODE -> copy(NODE, directory.resolve(NODE));
             case JAVA -> writeJavaClient(directory);
-            default ->
+            case HANDLER ->
                     writeClasses(
                             directory,
                             HandlerBootstrap.class,
                             FunctionHandler.class,
                             InvocationContext.class);
+            default ->
+                    throw new IllegalArgumentException(
+                            "there is no bootstrap for the runtime " + runtime.text());
         }
         try (Stream<Path> files = Files.walk(directory)) { // functions may run as another user
             for (final Path file : files.toList()) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.berth.isolation.GuestEnd;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
+import io.berth.wire.StartProblemText;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
@@ -128,6 +129,6 @@ record FunctionError(String type, String message, byte[] body) {
 
     @Override
     public String toString() {
-        return type + ": " + message;
+        return new StartProblemText(type, message).toString();
     }
 }

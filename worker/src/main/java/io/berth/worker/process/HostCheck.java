@@ -1,6 +1,7 @@
 package io.berth.worker.process;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,7 +27,7 @@ final class HostCheck implements AutoCloseable {
     private final Step launch;
     private final Consumer<String> log;
     private final AtomicBoolean isWatching = new AtomicBoolean();
-    private final AtomicBoolean isLaunchSuspect = new AtomicBoolean();
+
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     work -> {
@@ -82,7 +83,10 @@ final class HostCheck implements AutoCloseable {
      * @return what is wrong with the directory; null if nothing is.
      */
     String afterFailedStart(final boolean hasItsCode) {
-        final long failedNs = System.nanoTime();
+        return afterFailedStart(hasItsCode, System.nanoTime());
+    }
+
+    private String afterFailedStart(final boolean hasItsCode, final long failedNs) {
         synchronized (this) {
             checkDirectory();
             // Starts that fail together share one test launch.
@@ -94,18 +98,22 @@ final class HostCheck implements AutoCloseable {
         }
     }
 
-    /** Checks the host soon, since a guest has ended before it reached the worker. */
-    void afterSilentGuest() {
-        if (isLaunchSuspect.compareAndSet(false, true)) {
-            try {
-                timer.execute(
-                        () -> {
-                            isLaunchSuspect.set(false);
-                            afterFailedStart(true);
-                        });
-            } catch (final RejectedExecutionException ignored) {
-                // The worker is exiting.
-            }
+    /**
+     * Checks the host on the timer's thread, since a guest has ended before it reached the worker.
+     *
+     * @return the fault of the host, or null if it has none.
+     */
+    CompletableFuture<String> afterSilentGuest() {
+        final long failedNs = System.nanoTime();
+        try {
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        afterFailedStart(true, failedNs);
+                        return fault;
+                    },
+                    timer);
+        } catch (final RejectedExecutionException exiting) {
+            return CompletableFuture.completedFuture(null);
         }
     }
 

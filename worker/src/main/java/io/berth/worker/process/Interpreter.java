@@ -50,7 +50,10 @@ public record Interpreter(Path program, List<Path> needs) {
                 return switch (runtime) {
                     case PYTHON -> python(program);
                     case NODE -> node(program);
-                    default -> java(program);
+                    case JAVA, HANDLER -> java(program);
+                    case PROVIDED ->
+                            throw new IllegalArgumentException(
+                                    "the runtime provided has no interpreter");
                 };
             } catch (final IOException problem) {
                 first = first == null ? problem : first;

@@ -17,6 +17,7 @@ import io.berth.worker.sandbox.StartProblem;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A sandbox whose function is a process. Its start, which may wait for code, has a thread; from the
@@ -60,9 +61,14 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                                     RuntimeConnection.serve(session, channel, host.longHeads());
                                 });
                 guest.end().thenRun(code::close);
-                guest.end().thenAccept(end -> suspectHost(end, host.check()));
+
                 code = null;
-                loop.execute(() -> session.launched(guest));
+                loop.execute(
+                        () ->
+                                session.launched(
+                                        guest,
+                                        host.freezer(),
+                                        end -> hostFault(end, host.check())));
             }
         } catch (final Runtimes.NoEntryPoint problem) {
             fail(StartProblem.of(spec, true, problem.getMessage()));
@@ -90,10 +96,10 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
     }
 
     /** A launcher that fails after the launch looks like a program that exits immediately. */
-    private void suspectHost(final GuestEnd end, final HostCheck check) {
-        if (!hasConnected && end.cause() != GuestEnd.Cause.KILLED) {
-            check.afterSilentGuest();
-        }
+    private CompletableFuture<String> hostFault(final GuestEnd end, final HostCheck check) {
+        return hasConnected || end.cause() == GuestEnd.Cause.KILLED
+                ? CompletableFuture.completedFuture(null)
+                : check.afterSilentGuest();
     }
 
     private synchronized boolean open(final EventLoop eventLoop, final boolean isHandler) {

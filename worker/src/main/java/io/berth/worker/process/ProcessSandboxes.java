@@ -14,9 +14,13 @@ import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -30,6 +34,21 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private final Runtimes runtimes;
     private final SandboxDirectory directory;
     private final HostCheck check;
+
+    /** At most one thread, so that a thaw never overtakes a freeze. It ends when it is idle. */
+    private final Executor freezer =
+            new ThreadPoolExecutor(
+                    0,
+                    1,
+                    1,
+                    TimeUnit.MINUTES,
+                    new LinkedBlockingQueue<>(),
+                    work -> {
+                        final Thread thread = new Thread(work, "berth-freezer");
+                        thread.setDaemon(true);
+                        return thread;
+                    });
+
     private final Semaphore longHeads = new Semaphore(LONG_HEADS);
     private final ExecutorService pool =
             Executors.newCachedThreadPool(
@@ -117,6 +136,10 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
 
     Runtimes runtimes() {
         return runtimes;
+    }
+
+    Executor freezer() {
+        return freezer;
     }
 
     HostCheck check() {

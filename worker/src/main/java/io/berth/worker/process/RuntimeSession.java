@@ -17,8 +17,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -66,6 +69,8 @@ final class RuntimeSession {
     private final Deque<RuntimeConnection> waiting = new ArrayDeque<>();
     private final List<RuntimeConnection> connections = new ArrayList<>();
     private Guest guest;
+    private Executor freezer;
+    private Function<GuestEnd, CompletableFuture<String>> hostFault;
     private GuestOutput output;
     private byte[] outputOfStart;
     private long idleSinceNs;
@@ -107,8 +112,19 @@ final class RuntimeSession {
 
     // ---- the launcher; connections may come before the guest does
 
-    void launched(final Guest launched) {
+    /**
+     * @param newFreezer runs tasks in order. Freezing and thawing can block on a lock of the
+     *     kernel.
+     * @param newHostFault asked after a failed start; gives the fault of the host that explains it,
+     *     or null.
+     */
+    void launched(
+            final Guest launched,
+            final Executor newFreezer,
+            final Function<GuestEnd, CompletableFuture<String>> newHostFault) {
         guest = launched;
+        freezer = newFreezer;
+        hostFault = newHostFault;
         output = new GuestOutput(guest.output(), log);
         guest.end().thenAcceptAsync(this::ended, loop);
         if (isEnding) {
@@ -150,7 +166,7 @@ final class RuntimeSession {
         final long patienceNs = FREEZE_AFTER_NS + (waiting.isEmpty() ? spec.timeoutNs() : 0);
         if (isReady && !isEnding && runs.isEmpty() && nowNs - idleSinceNs > patienceNs) {
             isFrozen = true;
-            guest.freeze();
+            freezer.execute(guest::freeze);
         } else {
             loop.schedule(this::tick, output.pauseMs(), TimeUnit.MILLISECONDS);
         }
@@ -159,7 +175,7 @@ final class RuntimeSession {
     private void thaw() {
         if (isFrozen) {
             isFrozen = false;
-            guest.thaw();
+            freezer.execute(guest::thaw);
             tick();
         }
     }
@@ -179,7 +195,7 @@ final class RuntimeSession {
         final FunctionError cause =
                 fault == null ? FunctionError.ended(end, spec.memoryMb()) : fault;
         if (!isReady) {
-            failStart(StartProblem.of(spec, true, cause + (fault == null ? lastWords() : "")));
+            endedBeforeReady(end, cause + (fault == null ? lastWords() : ""));
             return;
         }
         if (runs.isEmpty() && isUnasked) {
@@ -197,6 +213,30 @@ final class RuntimeSession {
         }
         log.close();
         notices.stopped(spec.id(), last);
+    }
+
+    /**
+     * The failure is final only if the function caused it: another worker may have a sound host.
+     */
+    private void endedBeforeReady(final GuestEnd end, final String text) {
+        final CompletableFuture<String> verdict = hostFault.apply(end);
+        if (isStopping || verdict.isDone()) {
+            failStart(text, verdict.getNow(null));
+            return;
+        }
+        verdict.thenAcceptAsync(
+                ofHost -> {
+                    if (isStopping) {
+                        log.close(); // stop() has reported the end
+                    } else {
+                        failStart(text, ofHost);
+                    }
+                },
+                loop);
+    }
+
+    private void failStart(final String ofGuest, final String ofHost) {
+        failStart(StartProblem.of(spec, ofHost == null, ofHost == null ? ofGuest : ofHost));
     }
 
     private String lastWords() {

@@ -120,7 +120,8 @@ final class Runtimes {
                                 (given, ours) -> ours + " " + given);
                         yield List.of(program, own.bootstrap.resolve(Bootstraps.NODE).toString());
                     }
-                    default -> java(spec, manifest, own, heapMb);
+                    case JAVA, HANDLER -> java(spec, manifest, own, heapMb);
+                    case PROVIDED -> throw new IllegalStateException("it runs its own bootstrap");
                 };
         final List<Path> readOnly = new ArrayList<>(own.interpreter.needs());
         readOnly.add(own.bootstrap);

@@ -112,10 +112,6 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         return Arrays.stream(slots).anyMatch(slot -> slot.running != null);
     }
 
-    String functionName() {
-        return spec.name();
-    }
-
     // ---- the meter's thread
 
     @Override

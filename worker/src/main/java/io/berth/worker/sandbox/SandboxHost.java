@@ -12,6 +12,8 @@ import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.protocol.SandboxRuntime;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -30,14 +32,15 @@ public final class SandboxHost implements SandboxRuntime {
     private final ActiveSandbox.Starter handlers;
     private final ActiveSandbox.Starter processes;
     private final FunctionLogs logs;
-    private final LongConsumer gone = active::remove;
+    private final LongConsumer gone = this::remove;
     private final AdaptiveSpin spin = new AdaptiveSpin(SPIN_NS);
     private final BooleanSupplier hasNotice;
     private boolean hasHandedOver;
+    private String lastEndedHandler;
     private LoadMeter meter;
 
     /** A sandbox with the newest run of each slot. */
-    private record Held(ActiveSandbox sandbox, Run[] runs) {
+    private record Held(String name, ActiveSandbox sandbox, Run[] runs) {
         boolean has(final int slot, final long token) {
             return runs[slot] != null && runs[slot].token == token;
         }
@@ -96,16 +99,32 @@ public final class SandboxHost implements SandboxRuntime {
     }
 
     /**
-     * @return names of the functions that run in this process at the moment.
+     * Returns the functions that may have filled the heap. These are the handlers that are running
+     * or, if there are none, all that have run in this JVM recently: an idle one can hold memory
+     * too. Without handlers, they are the functions in processes, whose payloads pass through the
+     * heap.
      */
     public List<String> runningFunctions() {
-        return active.values().stream()
-                .map(Held::sandbox)
-                .filter(HandlerSandbox.class::isInstance)
-                .map(HandlerSandbox.class::cast)
-                .filter(HandlerSandbox::isRunning)
-                .map(HandlerSandbox::functionName)
-                .toList();
+        final Set<String> running = new TreeSet<>();
+        final Set<String> loaded = new TreeSet<>();
+        final Set<String> all = new TreeSet<>();
+        for (final Held held : active.values()) {
+            all.add(held.name());
+            if (held.sandbox() instanceof HandlerSandbox handler) {
+                (handler.isRunning() ? running : loaded).add(held.name());
+            }
+        }
+        if (lastEndedHandler != null) {
+            loaded.add(lastEndedHandler);
+        }
+        return List.copyOf(!running.isEmpty() ? running : loaded.isEmpty() ? all : loaded);
+    }
+
+    private void remove(final long sandboxId) {
+        final Held held = active.remove(sandboxId);
+        if (held != null && held.sandbox() instanceof HandlerSandbox) {
+            lastEndedHandler = held.name();
+        }
     }
 
     /** Tells the listener what sandboxes had to say since. @return how much that was. */
@@ -145,7 +164,7 @@ public final class SandboxHost implements SandboxRuntime {
                 new RunLog(spec, logs == null ? null : logs.open(spec.name(), spec.functionId()));
         try {
             final ActiveSandbox sandbox = starter.start(spec, notices, output);
-            active.put(spec.id(), new Held(sandbox, new Run[spec.slots()]));
+            active.put(spec.id(), new Held(spec.name(), sandbox, new Run[spec.slots()]));
             if (sandbox instanceof Metered metered) {
                 watch(spec, metered);
             }

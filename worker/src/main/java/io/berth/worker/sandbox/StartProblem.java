@@ -2,6 +2,7 @@ package io.berth.worker.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.wire.StartProblemText;
 import java.lang.reflect.InvocationTargetException;
 import java.util.stream.Collectors;
 
@@ -44,11 +45,11 @@ public record StartProblem(long functionId, int functionVersion, boolean isFinal
 
     private static String line(final String text) {
         final String line =
-                text.lines()
-                        .map(String::strip)
-                        .filter(part -> !part.isEmpty())
-                        .collect(Collectors.joining(" | "))
-                        .replaceAll("\\p{Cc}", " ");
+                StartProblemText.printable(
+                        text.lines()
+                                .map(String::strip)
+                                .filter(part -> !part.isEmpty())
+                                .collect(Collectors.joining(" | ")));
         final byte[] bytes = line.getBytes(UTF_8);
         return bytes.length <= MAX_BYTES ? line : new String(bytes, 0, MAX_BYTES, UTF_8) + "…";
     }

@@ -4,6 +4,7 @@ import static io.berth.worker.process.HostDriver.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.code.FileTrees;
@@ -132,15 +133,19 @@ class HostFaultTest extends RealProcesses {
     @Test
     void shouldTellALauncherThatFailsFromAFunctionThatExits() throws IOException {
         openWorker("auto");
-        start(FunctionRuntime.PROVIDED, "", "bootstrap", "#!/bin/sh\nexit 1").problem();
+        assertTrue(
+                start(FunctionRuntime.PROVIDED, "", "bootstrap", "#!/bin/sh\nexit 1")
+                        .problem()
+                        .isFinal());
         assertStarts();
         assertEquals(List.of(), faultLines());
 
         final Path filter = FileTrees.list(sandboxes.resolve("guests")).get(0).resolve("seccomp");
         assumeTrue(Files.exists(filter), "bubblewrap is not installed, or does not work here");
         Files.write(filter, new byte[(int) Files.size(filter)]);
-        startEcho("").problem();
-        driver.await(() -> processes.fault() != null);
+        final StartProblem problem = startEcho("").problem();
+        assertFalse(problem.isFinal());
+        assertHas(problem.text(), "the worker cannot launch a sandbox");
         assertHas(processes.fault(), "the worker cannot launch a sandbox: bubblewrap fails");
     }
 

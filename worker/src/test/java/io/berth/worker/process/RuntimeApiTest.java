@@ -33,9 +33,12 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -58,6 +61,7 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
     private RuntimeSession session;
     private boolean isHandler;
     private boolean isFrozen;
+    private Executor freezer = Runnable::run;
     private Box box;
     private EmbeddedChannel runtime;
 
@@ -103,6 +107,24 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
         ask(runtime, NEXT);
         assertEquals("2", call.text());
         assertHas(ask(connect(), post(RESPONSE, "", "4")), "InvalidRequestID");
+    }
+
+    @Test
+    void shouldLeaveFreezingAndThawingToAnotherThread() {
+        final Queue<Runnable> tasks = new ArrayDeque<>();
+        freezer = tasks::add;
+        deliver();
+        ask(runtime, post(RESPONSE, "", "1"));
+        ask(runtime, NEXT);
+        pass(5_000);
+        assertFalse(isFrozen);
+        tasks.remove().run();
+        assertTrue(isFrozen);
+
+        box.call("again");
+        assertTrue(isFrozen);
+        tasks.remove().run();
+        assertFalse(isFrozen);
     }
 
     @Test
@@ -448,7 +470,10 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
             final SandboxSpec spec, final NoticeQueue notices, final RunLog log) {
         end = new CompletableFuture<>();
         session = new RuntimeSession(spec, isHandler, notices, log, loop.eventLoop());
-        session.launched(this);
+        session.launched(
+                this,
+                task -> freezer.execute(task),
+                end -> CompletableFuture.completedFuture(null));
         return this;
     }
 

@@ -130,6 +130,7 @@ class HandlerSandboxTest implements SandboxListener {
         assertEquals("ended 1 10 false java.lang.OutOfMemoryError: Java heap space", heard.get(1));
         assertEquals("stopped 1", heard.get(2));
         assertTrue(log.get(0).startsWith("function greet ran out of memory"), log.get(0));
+        assertEquals(List.of("greet"), host.runningFunctions());
     }
 
     @Test

@@ -1,0 +1,52 @@
+package io.berth.front.invoke;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.client.InvocationResult;
+import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.EndReason;
+import io.berth.schemas.protocol.PlacementKind;
+import io.berth.wire.ResultAttributes;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StartErrorTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            w-0: Runtime.ImportModuleError: no: x | Runtime.ImportModuleError | no: x
+            w-0: Runtime.ExitError: exit status 1 | Runtime.ExitError | RequestId: r Error: exit status 1
+            w-0: the disk is full | Runtime.InitError | any wording
+            """)
+    void shouldTakeTheErrorTypeFromTheStartProblemWhateverTheMessageSays(
+            final String problem, final String type, final String message) {
+        final InvocationResult result =
+                new InvocationResult(
+                        ClientEnd.NOT_RUN,
+                        EndReason.START_FAILED,
+                        new byte[0],
+                        PlacementKind.NONE,
+                        0,
+                        0,
+                        1,
+                        0,
+                        -1,
+                        0,
+                        0,
+                        EndReason.NONE,
+                        0,
+                        3,
+                        0,
+                        "any wording",
+                        ResultAttributes.NONE,
+                        0,
+                        problem);
+
+        assertEquals(
+                "{\"errorType\":\"%s\",\"errorMessage\":\"%s\"}".formatted(type, message),
+                new String(FunctionError.of(result, "r").json(), UTF_8));
+    }
+}
