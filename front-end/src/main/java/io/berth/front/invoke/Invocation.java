@@ -4,6 +4,7 @@ import io.berth.client.InvokeOptions;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Request;
 import io.berth.wire.CallAttributes;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +25,8 @@ public record Invocation(
     private static final Pattern ATTEMPT = Pattern.compile("\\battempt *= *(\\d{1,9})");
 
     private static final AsciiString SDK_REQUEST = AsciiString.cached("amz-sdk-request");
+    private static final AsciiString PHP_INVOCATION_ID =
+            AsciiString.cached("aws-sdk-invocation-id");
     private static final AsciiString TRACE_ID = AsciiString.cached("X-Amzn-Trace-Id");
     private static final int MAX_TRACE_ID = 512;
 
@@ -34,6 +37,7 @@ public record Invocation(
             final byte[] payload,
             final InvokeOptions options) {
         final String traceId = request.headers().get(TRACE_ID, "");
+        final String sdkId = request.header(Request.SDK_INVOCATION_ID);
         final CallAttributes asked = options.attributes();
         final CallAttributes attributes =
                 new CallAttributes(
@@ -47,8 +51,19 @@ public record Invocation(
                 function,
                 payload,
                 options.withAttributes(attributes),
-                request.header(Request.SDK_INVOCATION_ID),
-                attemptIn(request.header(SDK_REQUEST)));
+                sdkId == null ? request.header(PHP_INVOCATION_ID) : sdkId,
+                attemptOf(request));
+    }
+
+    /** Some versions of the SDK for Ruby count from 0, so its attempt 1 may be a repeat. */
+    private static int attemptOf(final Request request) {
+        final int attempt = attemptIn(request.header(SDK_REQUEST));
+        return attempt == 1
+                        && request.headers()
+                                .get(HttpHeaderNames.USER_AGENT, "")
+                                .contains("aws-sdk-ruby")
+                ? 0
+                : attempt;
     }
 
     private static int attemptIn(final String header) {

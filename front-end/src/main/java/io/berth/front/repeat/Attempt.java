@@ -68,8 +68,13 @@ final class Attempt<T> {
     }
 
     CompletableFuture<T> start() {
+        if (call.attempt() == 0) {
+            // A refusal of its predecessor, which also counted as attempt 1, says nothing about it.
+            front.refusals.take(request, 2);
+        }
         isClear = number == 1 || front.refusals.take(request, number);
-        if (isClear && roster >= 0) {
+        // Without a number it may be a repeat, so it looks first.
+        if (isClear && roster >= 0 && call.attempt() > 0) {
             send();
         } else {
             look(0);
@@ -152,6 +157,8 @@ final class Attempt<T> {
             sendWith(sighting.roster()); // a later attempt would have left its mark at that worker
         } else if (isClear && roster < 0) {
             sendWith(0); // the worker will say since when it is there
+        } else if (isClear && call.attempt() == 0 && !wasHeldBack) {
+            sendWith(roster); // most such requests are first attempts, which must not be refused
         } else if (sighting.kind() == Kind.SILENT && ageMs() - heardMs < PATIENCE_MS) {
             look(pauseMs());
         } else if (isClear) {

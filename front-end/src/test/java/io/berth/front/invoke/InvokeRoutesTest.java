@@ -295,4 +295,18 @@ class InvokeRoutesTest {
             unread.abandon();
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "amz-sdk-invocation-id, attempt=1; max=3, Boto3/1.34, 1",
+        "amz-sdk-invocation-id, attempt=1; max=3, aws-sdk-ruby3/3.190.0, 0",
+        "amz-sdk-invocation-id, attempt=2; max=3, aws-sdk-ruby3/3.190.0, 2",
+        "aws-sdk-invocation-id, '', aws-sdk-php/3.300.0, 0"
+    })
+    void shouldReadTheIdentityOfEachSdk(
+            final String header, final String attempt, final String agent, final int number)
+            throws IOException {
+        invoke("f", "", header + ": id", "amz-sdk-request: " + attempt, "User-Agent: " + agent);
+        assertEquals("id " + number, calls.get(0).sdkInvocationId() + " " + calls.get(0).attempt());
+    }
 }

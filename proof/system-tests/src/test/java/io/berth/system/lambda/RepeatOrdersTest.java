@@ -135,4 +135,33 @@ class RepeatOrdersTest {
             return ((LambdaError) refused.getCause()).status();
         }
     }
+
+    @Test
+    void shouldLookFirstForAnAttemptWithoutANumber() {
+        world.attempt(0, "id", 0);
+        while (world.runs == 0) {
+            world.step(0);
+        }
+        assertEquals(200, finished(1, 0));
+        assertEquals(200, finished(0, 0));
+        assertEquals(1, world.runs);
+    }
+
+    @Test
+    void shouldRunAnAttemptWithoutANumberIfNoWorkerAnswersItsLook() {
+        world.loseOldest();
+        world.silentPercent = 100;
+        assertEquals(200, finished(0, 0));
+        assertEquals(List.of(1, 1), List.of(world.runs, world.looks));
+    }
+
+    @Test
+    void shouldRunOnceForAnSdkThatCountsFromZeroAndWasThrottledFirst() {
+        world.throttledPercent = 100;
+        assertEquals(429, finished(0, 0));
+        world.throttledPercent = 0;
+        assertEquals(200, finished(0, 0));
+        assertEquals(200, finished(0, 2));
+        assertEquals(1, world.runs);
+    }
 }
