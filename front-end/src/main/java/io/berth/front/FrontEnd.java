@@ -15,9 +15,11 @@ import io.berth.front.http.AccessLog;
 import io.berth.front.http.Gate;
 import io.berth.front.http.HttpServer;
 import io.berth.front.http.Routes;
+import io.berth.front.invoke.CapacityCheck;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.Streams;
+import io.berth.front.invoke.WorkerSizes;
 import io.berth.front.page.PageRoutes;
 import io.berth.front.repeat.NodeLookout;
 import io.berth.front.repeat.OnceInvoker;
@@ -93,20 +95,21 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private Routes routes() {
         final Routes routes = new Routes();
-        final Invoker invoker =
+        final AnyNode nodes = new AnyNode(cell.ingress(), () -> KeyFinder.find(cell.ingress()));
+        final Invoker once =
                 new OnceInvoker(
                         Invoker.of(cell.calls()),
                         new NodeLookout(
                                 ControlChannel.to(
                                         cell.ingress(), () -> KeyFinder.find(cell.ingress()))),
                         System::nanoTime);
+        final Invoker invoker = new CapacityCheck(once, new WorkerSizes(nodes));
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
         new InvokeRoutes(invoker, streams, settings.calls(), cell::has).addTo(routes);
 
         control.addTo(routes);
         new UrlRoutes(control.urls(), invoker, streams, settings.calls()).addTo(routes);
-        new PageRoutes(new AnyNode(cell.ingress(), () -> KeyFinder.find(cell.ingress())))
-                .addTo(routes);
+        new PageRoutes(nodes).addTo(routes);
         HealthRoutes.add(routes, this);
         return routes;
     }

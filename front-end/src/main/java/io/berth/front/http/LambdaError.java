@@ -9,6 +9,12 @@ import java.util.concurrent.TimeUnit;
  * A refusal as Lambda words it. Thrown by a route, or the failure of its future, it is the answer.
  */
 public final class LambdaError extends RuntimeException {
+    /** The reason of a 429 at a function's reserved concurrency. */
+    public static final String RESERVED_CONCURRENCY =
+            "ReservedFunctionConcurrentInvocationLimitExceeded";
+
+    private static final String RATE_EXCEEDED = "Rate Exceeded.";
+
     /**
      * Lambda's model spells the field {@code Message} for these, {@code message} for the others.
      */
@@ -103,12 +109,19 @@ public final class LambdaError extends RuntimeException {
     }
 
     /**
-     * @param detail which limit it is. Programs match Lambda's message, so this goes into a header.
+     * @param detail which limit it is. It follows Lambda's words, because SDKs show only the
+     *     message. Lambda itself has the reserved concurrency, so that message stays as it is
+     *     there.
      */
     public static LambdaError throttled(
             final String reason, final long retryAfterNs, final String detail) {
         final LambdaError error =
-                new LambdaError(429, "TooManyRequestsException", "Rate Exceeded.");
+                new LambdaError(
+                        429,
+                        "TooManyRequestsException",
+                        reason.equals(RESERVED_CONCURRENCY)
+                                ? RATE_EXCEEDED
+                                : RATE_EXCEEDED + " Cause: " + detail);
         error.reason = reason;
         error.retryAfterSeconds = TimeUnit.NANOSECONDS.toSeconds(retryAfterNs - 1) + 1;
         error.detail = detail;

@@ -35,7 +35,7 @@ public final class Outcomes {
                                     + "; 'berth policy set --max-payload' raises the cell's limit.");
             case CANCELLED -> LambdaError.conflict("The call was cancelled before it began.");
             case FUNCTION_CONCURRENCY, FUNCTION_DISABLED ->
-                    throttled("ReservedFunctionConcurrentInvocationLimitExceeded", result);
+                    throttled(LambdaError.RESERVED_CONCURRENCY, result);
             case TENANT_CONCURRENCY,
                     UNRESERVED_CONCURRENCY,
                     TENANT_QUEUE_FULL,
@@ -60,7 +60,7 @@ public final class Outcomes {
         };
     }
 
-    private static EndReason why(final InvocationResult result) {
+    static EndReason why(final InvocationResult result) {
         return result.reason() == EndReason.DEADLINE && result.cause() != EndReason.NONE
                 ? result.cause()
                 : result.reason();
@@ -72,11 +72,15 @@ public final class Outcomes {
     }
 
     private static LambdaError throttled(final String reason, final InvocationResult result) {
-        // A call that waited in the client for a booking had no request that could learn a cause.
         final String hint =
-                why(result) == EndReason.DEADLINE
-                        ? ": no sandbox came free in time; 'berth explain FUNCTION' says what the function's calls wait for"
-                        : "";
+                switch (why(result)) {
+                    // A call that waited in the client for a booking had no request that could
+                    // learn a cause.
+                    case DEADLINE ->
+                            ": no sandbox came free in time; 'berth explain FUNCTION' says what the function's calls wait for";
+                    case NO_CAPACITY -> ": no worker has the memory for another sandbox now";
+                    default -> "";
+                };
         return LambdaError.throttled(reason, result.retryAfterNs(), result.message() + hint);
     }
 }

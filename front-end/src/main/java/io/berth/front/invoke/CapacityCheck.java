@@ -1,0 +1,74 @@
+package io.berth.front.invoke;
+
+import io.berth.client.InvocationResult;
+import io.berth.client.ResultStream;
+import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.EndReason;
+import io.berth.front.http.LambdaError;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Tells a function that no worker can hold from a cluster that is merely full. The balancer rejects
+ * both alike, but only the second is a limit that passes.
+ */
+public final class CapacityCheck implements Invoker {
+    private final Invoker cluster;
+    private final WorkerSizes sizes;
+
+    public CapacityCheck(final Invoker cluster, final WorkerSizes sizes) {
+        this.cluster = cluster;
+        this.sizes = sizes;
+    }
+
+    @Override
+    public CompletableFuture<InvocationResult> invoke(final Invocation call) {
+        return checked(call, cluster.invoke(call), Function.identity());
+    }
+
+    @Override
+    public CompletableFuture<ResultStream> stream(final Invocation call) {
+        return checked(call, cluster.stream(call), stream -> stream.result().getNow(null));
+    }
+
+    private <T> CompletableFuture<T> checked(
+            final Invocation call,
+            final CompletableFuture<T> sent,
+            final Function<T, InvocationResult> endOf) {
+        return sent.thenCompose(
+                result -> {
+                    final InvocationResult end = endOf.apply(result);
+                    return lacksMemory(end)
+                            ? check(call, end.limitCurrent()).thenApply(fits -> result)
+                            : sent;
+                });
+    }
+
+    /** The figures of such a rejection are the memory needed and the most that is free. */
+    private static boolean lacksMemory(final InvocationResult end) {
+        return end != null
+                && end.end() == ClientEnd.NOT_RUN
+                && Outcomes.why(end) == EndReason.NO_CAPACITY
+                && end.limitCurrent() > end.limitAllowed();
+    }
+
+    private CompletableFuture<Void> check(final Invocation call, final long neededMb) {
+        return sizes.largestMb(call.function().tenant(), neededMb)
+                .thenAccept(
+                        largestMb -> {
+                            if (largestMb < neededMb) {
+                                throw new LambdaError(
+                                        502,
+                                        "ResourceNotReadyException",
+                                        explain(neededMb, largestMb));
+                            }
+                        });
+    }
+
+    private static String explain(final long neededMb, final int largestMb) {
+        return largestMb == 0
+                ? "No worker is connected to the cluster: start one."
+                : "The function needs %s MB of memory, but the largest worker has %s MB: lower its memory size, or add a larger worker."
+                        .formatted(neededMb, largestMb);
+    }
+}

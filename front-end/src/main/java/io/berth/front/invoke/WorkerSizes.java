@@ -1,0 +1,86 @@
+package io.berth.front.invoke;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.control.AnyNode;
+import io.berth.control.ControlChannel;
+import io.berth.front.http.Json;
+import io.berth.front.http.Shares;
+import io.berth.front.http.TenantPool;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The memory of the largest worker, which is read from the leader on demand. Safe from any thread.
+ */
+public final class WorkerSizes {
+    private static final int UNKNOWN = Integer.MAX_VALUE;
+    private static final int TIMEOUT_MS = 3_000;
+
+    /** A size that refuses a function must be fresh. One that changes nothing may be older. */
+    private static final long TOO_SMALL_VALID_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long LARGE_ENOUGH_VALID_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Overviews overviews;
+    private final LongSupplier clock;
+    private final Executor thread = new TenantPool("berth-front-sizes", 1).of(Shares.NO_TENANT);
+    private CompletableFuture<Integer> largestMb;
+    private long askedNs;
+
+    /** Reads the leader's overview of a tenant, which lists the workers. Blocks. */
+    interface Overviews {
+        byte[] read(String tenant) throws IOException;
+    }
+
+    public WorkerSizes(final AnyNode nodes) {
+        this(
+                tenant ->
+                        nodes.ask(
+                                ControlChannel.request("/tenant", "tenant", tenant),
+                                null,
+                                TIMEOUT_MS),
+                System::nanoTime);
+    }
+
+    WorkerSizes(final Overviews overviews, final LongSupplier clock) {
+        this.overviews = overviews;
+        this.clock = clock;
+    }
+
+    /**
+     * Completes with 0 if there is no worker, and with the largest integer if the size can't be
+     * learned. It never fails.
+     */
+    synchronized CompletableFuture<Integer> largestMb(final String tenant, final long neededMb) {
+        if (largestMb == null
+                || largestMb.isDone()
+                        && clock.getAsLong() - askedNs
+                                >= (largestMb.join() < neededMb
+                                        ? TOO_SMALL_VALID_NS
+                                        : LARGE_ENOUGH_VALID_NS)) {
+            askedNs = clock.getAsLong();
+            largestMb = CompletableFuture.supplyAsync(() -> read(tenant), thread);
+        }
+        return largestMb;
+    }
+
+    private int read(final String tenant) {
+        try {
+            final JsonNode overview = Json.MAPPER.readTree(overviews.read(tenant)).path("tenant");
+            final JsonNode workers = overview.path("workers");
+            // The overview of a large cluster leaves workers out.
+            return workers.size() != overview.path("workerCount").asInt(-1)
+                    ? UNKNOWN
+                    : workers.valueStream()
+                            .filter(worker -> !worker.path("state").asText().equals("DEAD"))
+                            .mapToInt(worker -> worker.path("memoryMb").asInt(UNKNOWN))
+                            .max()
+                            .orElse(0);
+        } catch (final IOException | RuntimeException ex) {
+            return UNKNOWN;
+        }
+    }
+}
