@@ -1,0 +1,204 @@
+package io.berth.system.lambda;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.client.FunctionSettings;
+import io.berth.front.FrontEndSettings;
+import io.berth.front.access.AccessKey;
+import io.berth.front.access.AccessKeys;
+import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.cluster.LocalFrontEnds;
+import io.berth.proof.harness.Harness;
+import io.berth.system.Said;
+import io.berth.wire.Identity;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.lambda.LambdaClientBuilder;
+import software.amazon.awssdk.services.lambda.model.LambdaException;
+import software.amazon.awssdk.services.lambda.model.TooManyRequestsException;
+
+/** Two tenants share a front end. No client retries, so a single refusal fails the test. */
+@Tag("long")
+class NoisyTenantTest {
+    private static final int BODY_MEMORY_MIB = 16;
+    private static final int LISTERS = 24;
+    private static final int FUNCTIONS = 50;
+    private static final long CALL_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** Large enough to need memory for bodies. */
+    private static final SdkBytes PAYLOAD = SdkBytes.fromUtf8String('"' + "x".repeat(20_000) + '"');
+
+    @Test
+    void shouldServeFourCallsASecondDuringAnotherTenantsSlowUploadsAndListing(
+            @TempDir final Path directory) throws Exception {
+        final AccessKeys keys = AccessKeys.loadOrMake(directory.resolve(AccessKeys.FILE_NAME));
+        final AccessKey quietKey = keys.add("default");
+        final AccessKey noisyKey = keys.add("noisy");
+        try (LambdaCell cell =
+                new LambdaCell(
+                        new LocalClusterContext()
+                                .nodes(1)
+                                .workers(1)
+                                .frontEnds(1)
+                                .frontEndProperty(
+                                        FrontEndSettings.ACCESS_KEYS, keys.file().toString())
+                                .frontEndProperty(
+                                        "berth.front.body.memory", BODY_MEMORY_MIB + "m"))) {
+            letFrontEndServeBoth(cell);
+            final LambdaClient quiet = client(cell, quietKey);
+            final LambdaClient noisy = client(cell, noisyKey);
+            for (int i = 0; i < FUNCTIONS; i++) {
+                cell.operator().createFunction(FunctionSettings.defaults("noisy", "f" + i));
+            }
+            deployEcho(quiet);
+            final long coldNs = slowestCallNs(quiet, 1);
+            final long quietNs = slowestCallNs(quiet, 8);
+
+            stallUploads(cell, noisyKey);
+            cell.await("the noisy tenant's memory to be used up", () -> isThrottled(noisy));
+            final long noisyNs = slowestCallDuringListing(quiet, noisy);
+
+            assertTrue(isThrottled(noisy), "the uploads did not last");
+            assertTrue(
+                    noisyNs <= 3 * quietNs + coldNs,
+                    "slowest call: %s ns, but %s ns without noise and %s ns cold"
+                            .formatted(noisyNs, quietNs, coldNs));
+        }
+    }
+
+    private static void letFrontEndServeBoth(final LambdaCell cell) {
+        final Identity key =
+                Identity.load(
+                        FrontEndSettings.load(
+                                        LocalFrontEnds.settingsIn(cell.cluster().directory()),
+                                        line -> {})
+                                .keyFile());
+        final Said said =
+                Said.run(
+                        "keys add front-end "
+                                + key.publicKey()
+                                + " --role owner --tenants default,noisy --dir",
+                        cell.cluster().directory().toString());
+        assertEquals(0, said.code(), said::toString);
+        // The changed key has ended its session.
+        cell.frontEnd(0).stop(Harness.LIMIT);
+        cell.restartFrontEnds();
+    }
+
+    private static LambdaClient client(final LambdaCell cell, final AccessKey key) {
+        final LambdaClientBuilder builder =
+                LambdaCell.pointed(LambdaClient.builder(), cell.url(0), key);
+        builder.overrideConfiguration(
+                builder.overrideConfiguration().toBuilder()
+                        .retryStrategy(AwsRetryStrategy.doNotRetry())
+                        .build());
+        return cell.own(builder.build());
+    }
+
+    private static void deployEcho(final LambdaClient client) throws IOException {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("app.py"));
+            zip.write("def handler(event, context):\n    return event\n".getBytes(UTF_8));
+        }
+        client.createFunction(
+                function ->
+                        function.functionName("echo")
+                                .runtime("python3.11")
+                                .handler("app.handler")
+                                .role("arn:aws:iam::000000000000:role/any")
+                                .code(
+                                        code ->
+                                                code.zipFile(
+                                                        SdkBytes.fromByteArray(
+                                                                bytes.toByteArray()))));
+    }
+
+    private static long slowestCallNs(final LambdaClient client, final int calls) {
+        long slowestNs = 0;
+        for (int i = 0; i < calls; i++) {
+            final long startNs = System.nanoTime();
+            assertEquals(
+                    PAYLOAD,
+                    client.invoke(call -> call.functionName("echo").payload(PAYLOAD)).payload());
+            slowestNs = Math.max(slowestNs, System.nanoTime() - startNs);
+            LockSupport.parkNanos(startNs + CALL_PERIOD_NS - System.nanoTime());
+        }
+        return slowestNs;
+    }
+
+    /** Each upload lacks its last byte. Its signature would be checked only after that. */
+    private static void stallUploads(final LambdaCell cell, final AccessKey key)
+            throws IOException {
+        final URI url = URI.create(cell.url(0));
+        final int length = 1 << 20;
+        final String head =
+                "POST /2015-03-31/functions HTTP/1.1\r\nContent-Length: %s\r\nAuthorization: AWS4-HMAC-SHA256 Credential=%s/20260101/local/lambda/aws4_request, SignedHeaders=host, Signature=0\r\n\r\n"
+                        .formatted(length, key.id());
+        for (int i = 0; i < BODY_MEMORY_MIB; i++) {
+            cell.own(new Socket(url.getHost(), url.getPort()))
+                    .getOutputStream()
+                    .write((head + " ".repeat(length - 1)).getBytes(UTF_8));
+        }
+    }
+
+    private static boolean isThrottled(final LambdaClient client) {
+        return assertThrows(
+                        LambdaException.class,
+                        () -> client.invoke(call -> call.functionName("none").payload(PAYLOAD)))
+                instanceof TooManyRequestsException;
+    }
+
+    private static long slowestCallDuringListing(final LambdaClient quiet, final LambdaClient noisy)
+            throws Exception {
+        final ExecutorService threads = Executors.newFixedThreadPool(LISTERS);
+        final AtomicBoolean isListing = new AtomicBoolean(true);
+        final Runnable lister =
+                () -> {
+                    while (isListing.get()) {
+                        assertEquals(
+                                5,
+                                noisy.listFunctions(page -> page.maxItems(5)).functions().size());
+                    }
+                };
+        final List<Future<?>> listers = new ArrayList<>();
+        try {
+            noisy.listFunctions(page -> page.maxItems(5));
+            for (int i = 0; i < LISTERS; i++) {
+                listers.add(threads.submit(lister));
+            }
+            final long slowestNs = slowestCallNs(quiet, 24);
+            assertEquals(1, quiet.listFunctions().functions().size());
+            isListing.set(false);
+            for (final Future<?> one : listers) {
+                one.get(Harness.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            }
+            return slowestNs;
+        } finally {
+            isListing.set(false);
+            threads.shutdownNow();
+        }
+    }
+}
