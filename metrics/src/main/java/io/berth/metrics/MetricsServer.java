@@ -31,7 +31,7 @@ public final class MetricsServer implements AutoCloseable {
         this.server = server;
         this.process = process;
         server.setExecutor(threads);
-        server.createContext("/", this::answer);
+        HttpServers.serve(server, this::answer);
         server.start();
     }
 
