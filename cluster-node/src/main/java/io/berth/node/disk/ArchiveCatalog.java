@@ -1,0 +1,170 @@
+package io.berth.node.disk;
+
+import io.aeron.archive.ArchiveMarkFile;
+import io.aeron.archive.codecs.CatalogHeaderDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
+import io.aeron.archive.codecs.RecordingState;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.CRC32C;
+import org.agrona.BitUtil;
+import org.agrona.SemanticVersion;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** A copy in memory of the file in which the archive lists its recordings. */
+public final class ArchiveCatalog {
+    static final String FILE = "archive.catalog";
+
+    private static final int HEADER = CatalogHeaderDecoder.BLOCK_LENGTH;
+    private static final int ENTRY_HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
+    private static final int VERSION = RecordingDescriptorDecoder.SCHEMA_VERSION;
+    private static final int ALIGNMENT = BitUtil.CACHE_LINE_LENGTH;
+    private static final long MOST_IDS = 1L << 40;
+
+    private final Path file;
+    private final UnsafeBuffer buffer;
+    private final Map<Long, Integer> offsets = new TreeMap<>();
+    private final Map<Long, Recording> recordings = new TreeMap<>();
+    private int end = HEADER;
+
+    private ArchiveCatalog(final Path file, final byte[] bytes) {
+        this.file = file;
+        buffer = new UnsafeBuffer(bytes);
+    }
+
+    static ArchiveCatalog read(final Path archiveDir) throws IOException {
+        final Path file = archiveDir.resolve(FILE);
+        if (!Files.exists(file)) {
+            throw new DamageException(file, "it is missing");
+        }
+        final ArchiveCatalog catalog = new ArchiveCatalog(file, Files.readAllBytes(file));
+        catalog.parse();
+        return catalog;
+    }
+
+    private void parse() throws DamageException {
+        require(buffer.capacity() >= HEADER, "it has no header");
+        final CatalogHeaderDecoder header =
+                new CatalogHeaderDecoder().wrap(buffer, 0, HEADER, VERSION);
+        require(
+                SemanticVersion.major(header.version()) == ArchiveMarkFile.MAJOR_VERSION
+                        && header.length() == HEADER
+                        && header.alignment() == ALIGNMENT,
+                "its header is invalid");
+        long lastId = -1;
+        while (end + ENTRY_HEADER <= buffer.capacity() && entry(end).length() != 0) {
+            final int length = entry(end).length();
+            require(
+                    length >= RecordingDescriptorDecoder.BLOCK_LENGTH
+                            && length <= buffer.capacity() - end - ENTRY_HEADER,
+                    "an entry has an invalid length");
+            final Recording recording = recordingAt(end);
+            require(recording.id() > lastId, "its entries are out of order");
+            lastId = recording.id();
+            if (buffer.getInt(
+                            end + RecordingDescriptorHeaderDecoder.stateEncodingOffset(),
+                            ByteOrder.LITTLE_ENDIAN)
+                    == RecordingState.VALID.value()) {
+                require(recording.isPlausible(), "recording " + lastId + " has invalid positions");
+                offsets.put(lastId, end);
+                recordings.put(lastId, recording);
+            }
+            end += BitUtil.align(ENTRY_HEADER + length, ALIGNMENT);
+        }
+        // The archive takes 0 to mean one more than the last id.
+        final long nextId = header.nextRecordingId();
+        require(nextId == 0 || nextId > lastId && nextId < MOST_IDS, "its next id is invalid");
+    }
+
+    private void require(final boolean holds, final String problem) throws DamageException {
+        if (!holds) {
+            throw new DamageException(file, problem);
+        }
+    }
+
+    private RecordingDescriptorHeaderDecoder entry(final int offset) {
+        return new RecordingDescriptorHeaderDecoder().wrap(buffer, offset, ENTRY_HEADER, VERSION);
+    }
+
+    private Recording recordingAt(final int offset) {
+        final RecordingDescriptorDecoder fields =
+                new RecordingDescriptorDecoder()
+                        .wrap(
+                                buffer,
+                                offset + ENTRY_HEADER,
+                                RecordingDescriptorDecoder.BLOCK_LENGTH,
+                                VERSION);
+        return new Recording(
+                file.getParent(),
+                fields.recordingId(),
+                fields.startPosition(),
+                fields.stopPosition(),
+                fields.initialTermId(),
+                fields.termBufferLength(),
+                fields.segmentFileLength(),
+                fields.sessionId());
+    }
+
+    /** Returns null for a recording that was purged or never existed. */
+    Recording get(final long id) {
+        return recordings.get(id);
+    }
+
+    Recording require(final long id) throws DamageException {
+        require(recordings.containsKey(id), "it lacks recording " + id);
+        return get(id);
+    }
+
+    List<Recording> recordings() {
+        return List.copyOf(recordings.values());
+    }
+
+    void verifyChecksums() throws DamageException {
+        for (final Map.Entry<Long, Integer> one : offsets.entrySet()) {
+            require(
+                    entry(one.getValue()).checksum()
+                            == checksum(buffer.byteArray(), one.getValue()),
+                    "recording " + one.getKey() + " has a wrong checksum");
+        }
+    }
+
+    void stop(final long id, final long position) {
+        final RecordingDescriptorEncoder fields =
+                new RecordingDescriptorEncoder().wrap(buffer, offsets.get(id) + ENTRY_HEADER);
+        if (!get(id).isStopped()) {
+            fields.stopTimestamp(System.currentTimeMillis());
+        }
+        fields.stopPosition(position);
+    }
+
+    /** Writes the changes in place, so that a full disk does not prevent it. */
+    void save() throws IOException {
+        offsets.values().forEach(offset -> addChecksum(buffer.byteArray(), offset));
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+            out.write(buffer.byteArray(), 0, Math.min(end, buffer.capacity()));
+            out.setLength(end);
+            out.getFD().sync();
+        }
+    }
+
+    /** Updates the checksum of the entry at this offset of a catalog, after a change to it. */
+    public static void addChecksum(final byte[] catalog, final int offset) {
+        new RecordingDescriptorHeaderEncoder()
+                .wrap(new UnsafeBuffer(catalog), offset)
+                .checksum(checksum(catalog, offset));
+    }
+
+    private static int checksum(final byte[] catalog, final int offset) {
+        final int length = new UnsafeBuffer(catalog).getInt(offset, ByteOrder.LITTLE_ENDIAN);
+        return FrameChecksum.of(new CRC32C(), catalog, offset, length);
+    }
+}

@@ -1,0 +1,69 @@
+package io.berth.node.disk;
+
+import io.berth.storage.DurableFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.zip.CRC32C;
+
+/**
+ * What a node knows to be on its disk. Anything beyond it may be lost in a power loss, while a
+ * fault within it is damage. The file is smaller than a sector, so a write in place is atomic.
+ *
+ * @param position up to which the log is synced.
+ * @param entries how many entries of the {@link TermList} are synced, with their snapshots.
+ * @param vote the newest term in which the node has voted, or -1.
+ */
+record SyncMark(long position, int entries, int entriesChecksum, long vote) {
+    private static final int CHECKED_LENGTH = 24;
+    private static final int LENGTH = CHECKED_LENGTH + Integer.BYTES;
+
+    /**
+     * It lies in the archive, so that a release which does not know it still replaces both
+     * together.
+     */
+    static Path file(final Path nodeDir) {
+        return nodeDir.resolve("archive").resolve("synced");
+    }
+
+    /** Returns null if there is none, as in the data of releases 0.1 and 0.2. */
+    static SyncMark read(final Path nodeDir) throws IOException {
+        final Path file = file(nodeDir);
+        if (!Files.exists(file)) {
+            return null;
+        }
+        final ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+        if (bytes.capacity() != LENGTH || bytes.getInt(CHECKED_LENGTH) != checksum(bytes)) {
+            throw new DamageException(file, "it has a wrong checksum");
+        }
+        return new SyncMark(bytes.getLong(), bytes.getInt(), bytes.getInt(), bytes.getLong());
+    }
+
+    void write(final Path nodeDir) throws IOException {
+        final ByteBuffer bytes =
+                ByteBuffer.allocate(LENGTH)
+                        .putLong(position)
+                        .putInt(entries)
+                        .putInt(entriesChecksum)
+                        .putLong(vote);
+        bytes.putInt(checksum(bytes)).flip();
+        final Path file = file(nodeDir);
+        if (file.toFile().length() != LENGTH) {
+            DurableFiles.write(file, bytes.array());
+            return;
+        }
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            out.write(bytes, 0);
+            out.force(false);
+        }
+    }
+
+    private static int checksum(final ByteBuffer bytes) {
+        final CRC32C crc = new CRC32C();
+        crc.update(bytes.array(), 0, CHECKED_LENGTH);
+        return (int) crc.getValue();
+    }
+}
