@@ -59,6 +59,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has no recent backup. Its log says why."
+      - alert: BerthNodeDamaged
+        expr: berth_node_damaged == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has damaged data and has not repaired it. Its log names the file and the remedy."
+      - alert: BerthNodeRepaired
+        expr: time() - berth_node_repair_timestamp_seconds < 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has replaced damaged data. Check its disk and memory."
       - alert: BerthNoWorkers
         expr: sum by (cell) (berth_workers{state="active"}) == 0
         for: 1m

@@ -208,7 +208,7 @@ final class AccessControl {
     }
 
     private void answer(final long sessionId, final long correlationId, final String problem) {
-        publisher.answer(
+        publisher.acknowledge(
                 sessionId,
                 buffer ->
                         new KeysChangedEncoder()

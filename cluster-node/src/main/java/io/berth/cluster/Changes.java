@@ -9,6 +9,7 @@ import io.berth.schemas.protocol.DrainWorkerDecoder;
 import io.berth.schemas.protocol.EvacuateZoneDecoder;
 import io.berth.schemas.protocol.ForgetWorkerDecoder;
 import io.berth.schemas.protocol.InitialiseCellDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.RaiseCellEpochDecoder;
 import io.berth.schemas.protocol.RestoreZoneDecoder;
 import io.berth.schemas.protocol.SetBookingsDecoder;
@@ -20,10 +21,19 @@ import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetStoragePolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
 import io.berth.schemas.protocol.UndrainWorkerDecoder;
+import org.agrona.DirectBuffer;
 
 /** Tells the rare messages with a lasting effect from those of calls, workers and queries. */
 public final class Changes {
     private Changes() {}
+
+    static boolean isChange(final DirectBuffer buffer, final int offset, final int length) {
+        return length >= MessageHeaderDecoder.ENCODED_LENGTH
+                && isChange(
+                        buffer.getShort(
+                                offset + MessageHeaderDecoder.templateIdEncodingOffset(),
+                                MessageHeaderDecoder.BYTE_ORDER));
+    }
 
     /** Whether the message changes functions, versions, keys, limits, policy or the fleet. */
     public static boolean isChange(final int templateId) {

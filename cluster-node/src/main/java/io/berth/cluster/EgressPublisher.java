@@ -3,6 +3,8 @@ package io.berth.cluster;
 import io.berth.placement.ClientMessages.Placed;
 import io.berth.placement.ClientMessages.Rejected;
 import io.berth.placement.EgressMessage;
+import io.berth.placement.OperatorMessages.AdminResult;
+import io.berth.placement.OperatorMessages.CellEpochReply;
 import io.berth.placement.OperatorMessages.OperatorMessage;
 import io.berth.placement.OperatorPages.FunctionPage;
 import io.berth.placement.OperatorPages.InvocationPage;
@@ -61,6 +63,7 @@ public final class EgressPublisher implements PlacementOutput {
             new ExpandableArrayBuffer(2 * Outbox.MAX_MESSAGE_LENGTH);
 
     private Consumer<EgressMessage> beforeAnswer = answer -> {};
+    private HeldResponses held = new HeldResponses(new Durability());
     private long term;
 
     EgressPublisher(
@@ -108,11 +111,13 @@ public final class EgressPublisher implements PlacementOutput {
         term = newTerm;
         egressNumbers.clear();
         aliasUsers.clear();
+        held.clear();
         outbox.clear();
     }
 
     /** This node leads no longer: what waits will never be sent. */
     public void onLeadershipLost() {
+        held.clear();
         outbox.clear();
     }
 
@@ -207,7 +212,10 @@ public final class EgressPublisher implements PlacementOutput {
             if (message instanceof Placed placed) {
                 certify(placed);
             }
-            send(message.sessionId, length, message.newestVersion());
+            if (!(message instanceof AdminResult || message instanceof CellEpochReply)
+                    || !held.hold(message.sessionId, buffer, length, message.newestVersion())) {
+                send(message.sessionId, length, message.newestVersion());
+            }
         }
     }
 
@@ -293,6 +301,33 @@ public final class EgressPublisher implements PlacementOutput {
         if (hasPeer(sessionId)) {
             send(sessionId, writer.applyAsInt(buffer));
         }
+    }
+
+    /** The same for the response to a change, which waits until the change is durable. */
+    void acknowledge(final long sessionId, final ToIntFunction<MutableDirectBuffer> writer) {
+        if (hasPeer(sessionId)) {
+            final int length = writer.applyAsInt(buffer);
+            if (!held.hold(sessionId, buffer, length, Integer.MAX_VALUE)) {
+                send(sessionId, length);
+            }
+        }
+    }
+
+    /** From now on, responses to changes wait there. */
+    void holdIn(final HeldResponses responses) {
+        held = responses;
+    }
+
+    /** Sends the responses whose changes have become durable. */
+    void release() {
+        while (held.isDue()) {
+            final HeldResponses.Response response = held.take();
+            if (hasPeer(response.sessionId())) {
+                buffer.putBytes(0, response.message());
+                send(response.sessionId(), response.message().length, response.version());
+            }
+        }
+        drain();
     }
 
     /** The same for a message that has a term and no number. */

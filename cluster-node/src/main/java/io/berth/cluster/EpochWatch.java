@@ -24,13 +24,19 @@ final class EpochWatch {
         this.keeper = keeper;
     }
 
-    void look(final PlacementHeart heart, final ServiceCounters counters) {
+    /**
+     * @param isReplay whether the entry is older than this run of the node, so that it is no news.
+     */
+    void look(final PlacementHeart heart, final ServiceCounters counters, final boolean isReplay) {
         final long proofs = heart.provenBack();
         counters.set(ServiceCounters.Kind.CELL_EPOCH, heart.cellEpoch());
         counters.set(ServiceCounters.Kind.PROVEN_BACK, proofs);
         counters.set(ServiceCounters.Kind.CELL_HELD, heart.held() ? 1 : 0);
         if (heart.cellEpoch() != epoch) {
-            changed(heart.cellEpoch());
+            changed(heart.cellEpoch(), isReplay);
+        }
+        if (isReplay) {
+            return;
         }
         if (heart.held() != held) {
             held = heart.held();
@@ -47,8 +53,8 @@ final class EpochWatch {
         }
     }
 
-    private void changed(final int newEpoch) {
-        if (epoch != 0) {
+    private void changed(final int newEpoch, final boolean isReplay) {
+        if (epoch != 0 && !isReplay) {
             log.accept("the cell epoch was raised from " + epoch + " to " + newEpoch);
         }
         epoch = newEpoch;

@@ -19,7 +19,10 @@ public final class NodeStorage {
      */
     public record Backups(long newestS, long intervalS, long failures) {}
 
+    private final Durability durability = new Durability();
     private volatile Backups backups = new Backups(0, 0, 0);
+    private volatile String damage;
+    private volatile int missingCode;
     private volatile long freeBytes = -1;
     private volatile Level level = Level.AMPLE;
     private volatile boolean fitsSnapshot = true;
@@ -35,6 +38,11 @@ public final class NodeStorage {
         this.fitsSnapshot = fitsSnapshot;
     }
 
+    /** Returns how far the log is synced. */
+    public Durability durability() {
+        return durability;
+    }
+
     long freeBytes() {
         return freeBytes;
     }
@@ -43,12 +51,29 @@ public final class NodeStorage {
         return level;
     }
 
+    /** Returns what is damaged in the data of the running node, or null. */
+    public String damage() {
+        return damage;
+    }
+
+    /** Sets what is damaged, or null. */
+    public void damage(final String reason) {
+        damage = reason;
+    }
+
+    /** Sets how many files of code the node is known to lack. */
+    public void missingCode(final int files) {
+        missingCode = files;
+    }
+
     /** Says how backups go. */
     public void backups(final Backups backups) {
         this.backups = backups;
     }
 
     void publish(final ServiceCounters counters) {
+        counters.set(ServiceCounters.Kind.DAMAGED, damage == null ? 0 : 1);
+        counters.set(ServiceCounters.Kind.MISSING_CODE, missingCode);
         counters.set(ServiceCounters.Kind.DISK_FREE, freeBytes);
         counters.set(ServiceCounters.Kind.DISK_LEVEL, level.ordinal());
         counters.set(ServiceCounters.Kind.BACKUP_TIME, backups.newestS);

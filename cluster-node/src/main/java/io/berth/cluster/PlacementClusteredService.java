@@ -50,6 +50,8 @@ public final class PlacementClusteredService implements ClusteredService {
     private final LeadershipLog leadership;
     private final EntryEffects effects = new EntryEffects();
     private final AccessView accessView;
+    private final HeldResponses held;
+    private final long startedNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
 
     private volatile boolean hasQueued;
     private Cluster cluster;
@@ -106,6 +108,7 @@ public final class PlacementClusteredService implements ClusteredService {
         this.failures = failures;
         this.log = log;
         this.storage = storage;
+        held = new HeldResponses(storage.durability());
         this.levelKeeper = levelKeeper;
         this.sessionLimits = sessionLimits;
         this.accessView = accessView;
@@ -126,6 +129,7 @@ public final class PlacementClusteredService implements ClusteredService {
                         sessions,
                         () -> counters.increment(ServiceCounters.Kind.OUTBOX_DROPPED));
         publisher = new EgressPublisher(sessions, outbox, certifier, events, effects);
+        publisher.holdIn(held);
         holder = new CallHolder(storage, sessions);
         roster =
                 new SessionRoster(
@@ -198,6 +202,9 @@ public final class PlacementClusteredService implements ClusteredService {
         final long sessionId = session == null ? 0 : session.id();
         try {
             final boolean isLeftOut = isLeftOut();
+            if (Changes.isChange(buffer, offset, length)) {
+                storage.durability().onChange(cluster.logPosition());
+            }
             // Before the answer, which ends what was said earlier.
             holder.onMessage(sessionId, buffer, offset, length);
             roster.onMessage(sessionId, buffer, offset, length);
@@ -297,10 +304,15 @@ public final class PlacementClusteredService implements ClusteredService {
         }
     }
 
+    /** Decides only what is written to the node's own log, never anything of the state. */
+    private boolean isReplay() {
+        return cluster.time() < startedNs;
+    }
+
     private void levelInForce() {
         final int level = heart.featureLevel();
         if (level != levelInForce) {
-            if (levelInForce != 0) {
+            if (levelInForce != 0 && !isReplay()) {
                 log.accept("feature level " + level + " is in force");
             }
             levelInForce = level;
@@ -351,6 +363,21 @@ public final class PlacementClusteredService implements ClusteredService {
             storage.publish(counters);
         }
         return 0;
+    }
+
+    /**
+     * Sends the responses whose changes have become durable. It is called on the service's thread
+     * outside all callbacks, because Aeron forbids sending from background work.
+     *
+     * @return 1 if there were any, else 0.
+     */
+    public int releaseResponses() {
+        if (!held.isDue()) {
+            return 0;
+        }
+        publisher.release();
+        closeSessions();
+        return 1;
     }
 
     /** What other threads see of this service. */
@@ -429,19 +456,25 @@ public final class PlacementClusteredService implements ClusteredService {
      */
     private void closeSessions() {
         final LongArrayList sessions = effects.sessionsToClose();
-        if (cluster.role() == Cluster.Role.LEADER) {
-            for (int i = 0; i < sessions.size(); i++) {
-                final long sessionId = sessions.getLong(i);
+        if (cluster.role() != Cluster.Role.LEADER) {
+            sessions.clear();
+        }
+        for (int i = 0; i < sessions.size(); ) {
+            final long sessionId = sessions.getLong(i);
+            if (held.has(sessionId)) {
+                i++; // it has withdrawn its own key, and is still to hear that it did
+            } else {
+                sessions.removeAt(i);
                 if (cluster.getClientSession(sessionId) != null) {
                     cluster.closeClientSession(sessionId);
                 }
             }
         }
-        sessions.clear();
     }
 
     private void publishProgress() {
         hasQueued = heart.hasQueued();
+        window.trail().onEntry(cluster.time(), cluster.logPosition(), heart.rollingDigest());
         accessView.initialised(heart.initialised());
         counters.set(ServiceCounters.Kind.KEYS_REQUIRED, accessView.list().isRequired() ? 1 : 0);
         counters.set(ServiceCounters.Kind.NOT_ALLOWED, access.notAllowed());
@@ -451,7 +484,7 @@ public final class PlacementClusteredService implements ClusteredService {
         counters.set(ServiceCounters.Kind.BOOKINGS_HELD, heart.bookingsHeld());
         counters.set(ServiceCounters.Kind.BOOKINGS_RUNNING, heart.bookingsRunning());
         counters.set(ServiceCounters.Kind.BOOKED_RUNS, heart.bookedRuns());
-        epochs.look(heart, counters);
+        epochs.look(heart, counters, isReplay());
     }
 
     private AgentTerminationException fatal(final Throwable failure, final String entry) {
@@ -504,6 +537,7 @@ public final class PlacementClusteredService implements ClusteredService {
         @Override
         public void onDigestMarked(
                 final long entries, final long rollingDigest, final long structuralDigest) {
+            window.trail().onMark(cluster.logPosition(), structuralDigest);
             counters.digestMark(cluster.logPosition(), entries, rollingDigest, structuralDigest);
         }
 

@@ -69,7 +69,11 @@ public final class ServiceCounters implements AutoCloseable {
         /** 1: a session needs a key. */
         KEYS_REQUIRED("berth-keys-required"),
         /** Messages that the role or tenants of their key did not allow. */
-        NOT_ALLOWED("berth-not-allowed");
+        NOT_ALLOWED("berth-not-allowed"),
+        /** 1: the data of the node is damaged. */
+        DAMAGED("berth-damaged"),
+        /** Files of code that the node still has to fetch. */
+        MISSING_CODE("berth-missing-code");
 
         private final String label;
 

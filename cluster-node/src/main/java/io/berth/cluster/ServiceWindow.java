@@ -4,6 +4,7 @@ import io.berth.placement.CallJournal;
 import io.berth.placement.CellOverview;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -27,6 +28,7 @@ public final class ServiceWindow {
 
     private final Queue<BiConsumer<CallJournal, PlacementCertifier>> questions =
             new ConcurrentLinkedQueue<>();
+    private final DigestTrail trail = new DigestTrail();
     private Thread service;
     private volatile long position = -1;
     private volatile long workedNs;
@@ -42,6 +44,15 @@ public final class ServiceWindow {
         for (int i = 0; i < QUESTIONS_A_TURN && !questions.isEmpty(); i++) {
             questions.remove().accept(journal, certifier);
         }
+    }
+
+    DigestTrail trail() {
+        return trail;
+    }
+
+    /** Returns recent digests of the state. Those of the same name are equal on all sound nodes. */
+    public Map<String, Long> digests() throws IOException {
+        return look(journal -> trail.copy());
     }
 
     /** All workers that the log knows, as of now. */

@@ -2,7 +2,6 @@ package io.berth.node;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
-import io.berth.storage.DurableFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -68,14 +67,13 @@ final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
         return file;
     }
 
-    /** Brings all to the disk, where it stays. */
+    /** Checks the backup, adds its checksums and syncs it. */
     BackupManifest complete() throws IOException {
         if (!OTHERS.stream().map(directory::resolve).allMatch(made::contains)) {
             throw new EOFException("it was cut off");
         }
         final BackupManifest manifest = BackupManifest.read(directory);
-        DurableFiles.syncTree(directory);
-        DurableFiles.syncName(directory);
+        manifest.write(directory);
         made.clear();
         return manifest;
     }

@@ -1,6 +1,7 @@
 package io.berth.node;
 
 import io.berth.control.Fields;
+import io.berth.node.disk.Recovery;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,20 +21,27 @@ import java.nio.file.Path;
 public record BackupManifest(String cluster, int node, int cellEpoch, long bytes, String takenAt) {
     static final String FILE = "backup.properties";
 
-    /** Makes a directory that has all the rest a backup. */
+    /** Checks the state in a directory that has all the rest, and makes it a backup. */
     public void write(final Path directory) throws IOException {
+        Recovery.verify(directory);
         DurableFiles.syncTree(directory);
-        DurableFiles.write(directory.resolve(FILE), toBytes());
+        DurableFiles.write(
+                directory.resolve(FILE),
+                BackupChecksums.addTo(fields(), this, directory).toBytes());
+        DurableFiles.syncName(directory);
     }
 
     byte[] toBytes() {
+        return fields().toBytes();
+    }
+
+    private Fields fields() {
         return new Fields()
                 .with("cluster", cluster)
                 .with("node", node)
                 .with("cell.epoch", cellEpoch)
                 .with("bytes", bytes)
-                .with("taken.at", takenAt)
-                .toBytes();
+                .with("taken.at", takenAt);
     }
 
     /** Reads that of the backup in a directory. */

@@ -31,10 +31,10 @@ import io.berth.transport.ProcessClock;
 import io.berth.wire.KeyWatch;
 import java.io.File;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -82,6 +82,7 @@ public final class BerthNode implements AutoCloseable {
      */
     public static BerthNode launch(final Context context) {
         context.conclude();
+        context.recover();
         final NodeRuntime runtime =
                 context.configuration().profile() == NodeProfile.DEV
                         ? new InvokedNodeRuntime(context)
@@ -93,9 +94,11 @@ public final class BerthNode implements AutoCloseable {
             node.driverDirectory.close();
             throw failure;
         }
+
         node.watchdog = ElectionWatchdog.startFor(context);
         node.storageKeeper = StorageKeeper.startFor(context);
         node.codeKeeper = new CodeKeeper(context).start();
+        context.integrity.start(node.codeKeeper.store());
         node.backupKeeper = BackupKeeper.startFor(context, node.codeKeeper);
         node.accessKeeper = AccessKeeper.startFor(context);
         node.keyWatch = KeyWatch.start(context.configuration().keys(), context.log());
@@ -117,7 +120,13 @@ public final class BerthNode implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(
-                watchdog, storageKeeper, backupKeeper, codeKeeper, accessKeeper, keyWatch);
+                watchdog,
+                storageKeeper,
+                backupKeeper,
+                codeKeeper,
+                accessKeeper,
+                keyWatch,
+                ctx.integrity);
         runtime.close();
         driverDirectory.close();
     }
@@ -134,13 +143,14 @@ public final class BerthNode implements AutoCloseable {
     public static final class Context {
         private static final int DATA_HEADER_LENGTH = 32;
         private static final int SESSION_HEADER_LENGTH = 32;
-        private static final long STARTUP_CANVASS_NS = TimeUnit.SECONDS.toNanos(3);
-        private static final long TERMINATION_NS = TimeUnit.SECONDS.toNanos(2);
 
         private final NodeConfiguration configuration;
         private Function<PlacementOutput, PlacementHeart> heartFactory = PlacementStateMachine::new;
         private Consumer<String> log = line -> {};
         private Runnable terminationHook = () -> {};
+        private Runnable restartHook = () -> terminationHook.run();
+        private boolean isRecovered;
+        private NodeIntegrity integrity;
         private Supplier<ClusteredService> service = this::placementService;
         private boolean initialiseCell = true;
         private final NodeStorage storage = new NodeStorage();
@@ -203,6 +213,42 @@ public final class BerthNode implements AutoCloseable {
         public Context terminationHook(final Runnable terminationHook) {
             this.terminationHook = terminationHook;
             return this;
+        }
+
+        /** Sets what runs when the node has to start again to repair itself; by default it ends. */
+        Context restartHook(final Runnable hook) {
+            restartHook = hook;
+            return this;
+        }
+
+        Runnable restartHook() {
+            return restartHook;
+        }
+
+        /** Says that {@link NodeRejoin} has already checked the data. */
+        Context recovered() {
+            isRecovered = true;
+            return this;
+        }
+
+        private void recover() {
+            try {
+                if (!isRecovered && !NodeRepair.recover(configuration, log)) {
+                    throw NodeStartException.badEnvironment(
+                            NodeRepair.reason(configuration.nodeDir()));
+                }
+                integrity = new NodeIntegrity(this);
+            } catch (final IOException failure) {
+                throw NodeStartException.badEnvironment(
+                        "the data in "
+                                + configuration.nodeDir()
+                                + " cannot be recovered: "
+                                + NodeLocks.reason(failure));
+            }
+        }
+
+        NodeIntegrity integrity() {
+            return integrity;
         }
 
         Runnable terminationHook() {
@@ -274,7 +320,7 @@ public final class BerthNode implements AutoCloseable {
             concluded = true;
             final long heartbeatTimeoutNs = configuration.failover().heartbeatTimeoutNs();
             if (IMAGE_LIVENESS_NS <= 2 * heartbeatTimeoutNs
-                    || STARTUP_CANVASS_NS < 2 * heartbeatTimeoutNs) {
+                    || ConsensusContexts.STARTUP_CANVASS_NS < 2 * heartbeatTimeoutNs) {
                 throw NodeStartException.badConfiguration(
                         "berth.failover.heartbeat.timeout is above what the transport allows");
             }
@@ -345,13 +391,19 @@ public final class BerthNode implements AutoCloseable {
         }
 
         ConsensusModule.Context consensusContext() {
-            final ConsensusModule.Context consensus = newConsensusContext();
+            final ConsensusModule.Context consensus =
+                    version.keepIn(ConsensusContexts.of(this))
+                            .clusterDir(clusterDir())
+                            .markFileDir(marksDir);
             final ElectionPatience patience =
                     new ElectionPatience(
                             consensus, SystemNanoClock.INSTANCE, this::endLateCandidate);
             final TruncationGuard truncation =
                     new TruncationGuard(
-                            () -> consensus.commitPositionCounter().get(), terminationHook, log);
+                            () -> consensus.commitPositionCounter().get(),
+                            position -> integrity.onTruncation(position),
+                            restartHook,
+                            log);
             if (!SessionAuthenticator.isReplaced()) {
                 consensus
                         .maxConcurrentSessions(sessionLimits.ceiling())
@@ -363,7 +415,7 @@ public final class BerthNode implements AutoCloseable {
                     .clusterClock(
                             new PatientClock(
                                     new NodeClock(), configuration.failover(), patience::onCycle))
-                    .random(patience.nominations(nominationOrder()))
+                    .random(patience.nominations(ConsensusContexts.nominationOrder(configuration)))
                     .errorHandler(truncation.errors(patience.errors(errorHandler)));
         }
 
@@ -384,58 +436,6 @@ public final class BerthNode implements AutoCloseable {
             log.accept(
                     "stood still as a candidate until its votes expired: this node ends, to be started again");
             terminationHook.run();
-        }
-
-        private ConsensusModule.Context newConsensusContext() {
-            final MemberEndpoints self = configuration.self();
-            final FailoverTimings failover = configuration.failover();
-            return version.keepIn(new ConsensusModule.Context())
-                    .aeronDirectoryName(configuration.aeronDir().toString())
-                    .clusterDir(clusterDir())
-                    .markFileDir(marksDir)
-                    .clusterMemberId(configuration.nodeId())
-                    .clusterMembers(MemberEndpoints.format(configuration.members()))
-                    .epochClock(ProcessClock.INSTANCE)
-                    .timerServiceSupplier(waits == null ? new DueTimers() : waits.timers())
-                    .ingressChannel("aeron:udp")
-                    .egressChannel(egressChannel())
-                    .logChannel("aeron:udp?fc=max|term-length=" + configuration.logTermLength())
-                    .consensusChannel("aeron:udp?term-length=64k")
-                    .replicationChannel(
-                            "aeron:udp?endpoint=" + MemberEndpoints.host(self.catchup()) + ":0")
-                    .archiveContext(archiveClientContext())
-                    .isIpcIngressAllowed(false)
-                    .maxConcurrentSessions(configuration.maxSessions())
-                    .sessionTimeoutNs(configuration.sessionTimeoutNs() + configuration.pausesNs())
-                    .leaderHeartbeatIntervalNs(failover.heartbeatIntervalNs())
-                    .leaderHeartbeatTimeoutNs(
-                            failover.heartbeatTimeoutNs() + configuration.pausesNs())
-                    .electionTimeoutNs(failover.electionTimeoutNs())
-                    .electionStatusIntervalNs(failover.statusIntervalNs())
-                    .startupCanvassTimeoutNs(STARTUP_CANVASS_NS + 2 * configuration.pausesNs())
-                    .terminationTimeoutNs(TERMINATION_NS)
-                    .fileSyncLevel(configuration.fileSyncLevel())
-                    .cycleThresholdNs(CYCLE_THRESHOLD_NS)
-                    .idleStrategySupplier(this::newIdleStrategy)
-                    .threadFactory(NodeThreads.named(NodeThreads.CONSENSUS))
-                    .terminationHook(terminationHook);
-        }
-
-        private NominationOrder nominationOrder() {
-            final List<MemberEndpoints> members = configuration.members();
-            return new NominationOrder(members.indexOf(configuration.self()), members.size());
-        }
-
-        /**
-         * What is named here overrides what a peer asks for its answers. No address of this node
-         * may be among it: the channel goes into the log, and the next leader uses it as it is. The
-         * interface is any, lest a peer names a host there that has to be resolved.
-         */
-        private String egressChannel() {
-            return "aeron:udp?interface=0.0.0.0/0|linger=500ms|mtu="
-                    + MTU_LENGTH
-                    + "|term-length="
-                    + configuration.egressTermLength();
         }
 
         /**
@@ -491,8 +491,13 @@ public final class BerthNode implements AutoCloseable {
         ClusteredServiceContainer.Context containerContext() {
             final ClusteredService placement = service.get();
             window = placement instanceof PlacementClusteredService ours ? ours.window() : null;
+            final IntSupplier release =
+                    placement instanceof PlacementClusteredService ours
+                            ? ours::releaseResponses
+                            : () -> 0;
             if (waits != null && placement instanceof PlacementClusteredService ours) {
                 waits.hasQueued(ours::hasQueued);
+                storage.durability().wakeServiceBy(waits::interruptServiceWait);
             }
             return version.keepIn(new ClusteredServiceContainer.Context())
                     .aeronDirectoryName(configuration.aeronDir().toString())
@@ -506,7 +511,8 @@ public final class BerthNode implements AutoCloseable {
                     .archiveContext(archiveClientContext())
                     .cycleThresholdNs(CYCLE_THRESHOLD_NS)
                     .snapshotDurationThresholdNs(TimeUnit.SECONDS.toNanos(1))
-                    .idleStrategySupplier(this::newIdleStrategy)
+                    .idleStrategySupplier(
+                            () -> new ReleasingIdleStrategy(newIdleStrategy(), release))
                     .threadFactory(NodeThreads.named(NodeThreads.SERVICE))
                     .terminationHook(terminationHook)
                     .errorHandler(errorHandler);

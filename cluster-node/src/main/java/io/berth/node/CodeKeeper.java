@@ -9,6 +9,7 @@ import io.berth.control.Sha256;
 import io.berth.placement.CodeRoots;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Set;
  * was away, and lets go what nothing names. On a thread of its own.
  */
 final class CodeKeeper implements AutoCloseable {
+    private static final long START_POLL_MS = 100;
     private static final long FIRST_LOOK_MS = 1_000;
     private static final long LOOK_MS = 10_000;
     private static final long APPLY_POLL_MS = 20;
@@ -30,6 +32,8 @@ final class CodeKeeper implements AutoCloseable {
     private final BackgroundThread thread = new BackgroundThread("berth-code", JOIN_MS, this::run);
     private long snapshotCount = -1;
     private String told = "";
+
+    private volatile boolean hasFetched;
 
     CodeKeeper(final BerthNode.Context ctx) {
         this.ctx = ctx;
@@ -59,10 +63,15 @@ final class CodeKeeper implements AutoCloseable {
         return store;
     }
 
+    /** Whether the node has once fetched all code that the other nodes could give it. */
+    boolean hasFetched() {
+        return hasFetched;
+    }
+
     private void run() {
-        long pauseMs = FIRST_LOOK_MS;
+        long pauseMs = START_POLL_MS;
         while (!thread.pause(pauseMs)) {
-            pauseMs = look() ? LOOK_MS : FIRST_LOOK_MS;
+            pauseMs = look() ? LOOK_MS : hasFetched ? FIRST_LOOK_MS : START_POLL_MS;
         }
     }
 
@@ -80,14 +89,16 @@ final class CodeKeeper implements AutoCloseable {
             if (!status.isSettled() || !hasApplied(status.commitPosition())) {
                 return false;
             }
-            store.scrub();
+
             tell(repair(roots()));
+            hasFetched = true;
             if (snapshotCount != node.snapshotCount()) {
                 snapshotCount = node.snapshotCount();
                 store.onSnapshot();
             }
         } catch (final IOException | RuntimeException e) {
             tell("its code can't be looked after: " + Failures.describe(e));
+            return hasFetched;
         }
         return true;
     }
@@ -125,10 +136,14 @@ final class CodeKeeper implements AutoCloseable {
         // A manifest that has come names an archive.
         while (hasMore) {
             hasMore = false;
-            for (final CodeKey missing : store.mark(roots)) {
-                if (!thread.isStopped() && tried.add(missing)) {
+            final Collection<CodeKey> lacking = store.mark(roots);
+            int missing = lacking.size();
+            ctx.storage().missingCode(missing);
+            for (final CodeKey key : lacking) {
+                if (!thread.isStopped() && tried.add(key)) {
                     try {
-                        store.fetch(missing, others);
+                        store.fetch(key, others);
+                        ctx.storage().missingCode(--missing);
                         hasMore = true;
                     } catch (final IOException e) {
                         failures.add(e.getMessage());

@@ -83,7 +83,7 @@ final class ControlRequest {
         send(exchange, HttpURLConnection.HTTP_OK, bytes);
     }
 
-    /** Begins an answer of any length, which ends when the route returns, after 10 min at most. */
+    /** Begins an answer of any length, which ends when the route returns. */
     OutputStream stream() throws IOException {
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
         return exchange.getResponseBody();

@@ -2,6 +2,7 @@ package io.berth.node;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.berth.cluster.ServiceCounters;
 import io.berth.cluster.ServiceWindow;
 import io.berth.control.ControlException;
 import io.berth.control.ControlGate;
@@ -55,7 +56,10 @@ final class ControlServer implements AutoCloseable {
                     new SynchronousQueue<>(),
                     ControlServer::newThread);
     private final Map<String, ControlRoute> routes = new ConcurrentHashMap<>();
+    private final Map<String, ControlRoute> openRoutes = new ConcurrentHashMap<>();
+
     private volatile Runnable beforeBackup = () -> {};
+
     private volatile NodeAccess access;
     private volatile ServiceWindow service;
     private HttpServer server;
@@ -86,6 +90,8 @@ final class ControlServer implements AutoCloseable {
                         configuration.nodeDir(),
                         configuration.aeronDir());
         access = new NodeAccess(configuration, log);
+        // A refusal would make the leader take this node for one that never syncs.
+        openRoute(MajoritySync.PATH, request -> request.answer(new Fields().with("position", 0)));
 
         final String address = configuration.self().ingress();
         try {
@@ -93,7 +99,7 @@ final class ControlServer implements AutoCloseable {
                     HttpServers.bind(
                             new InetSocketAddress(
                                     MemberEndpoints.host(address), MemberEndpoints.port(address)));
-            server.createContext("/", this::handle);
+            HttpServers.serve(server, this::handle);
             server.setExecutor(threads);
             server.start();
         } catch (final IOException e) {
@@ -109,6 +115,13 @@ final class ControlServer implements AutoCloseable {
     /** Serves a further path, once the node has caught up. To be called before {@link #admitBy}. */
     void route(final String path, final ControlRoute route) {
         routes.put(path, route);
+    }
+
+    /**
+     * Serves a path to anybody at any time. It must reveal nothing of the state and change nothing.
+     */
+    void openRoute(final String path, final ControlRoute route) {
+        openRoutes.put(path, route);
     }
 
     /** Serves the code of the node that now runs. */
@@ -137,6 +150,10 @@ final class ControlServer implements AutoCloseable {
         try (exchange) {
             try {
                 final String path = exchange.getRequestURI().getPath();
+                if (openRoutes.containsKey(path)) {
+                    openRoutes.get(path).serve(new ControlRequest(exchange, null));
+                    return;
+                }
                 // Before the gate, as the node may catch up in between.
                 final boolean isEarly = !OF_ITSELF.contains(path) && !hasCurrentKeys();
                 final ControlRequest request =
@@ -232,6 +249,9 @@ final class ControlServer implements AutoCloseable {
             operations.collect(byLabel, byType);
         } catch (final IllegalStateException starting) {
             // It has no counters yet, which says just that.
+        }
+        if (NodeRepair.reason(configuration.nodeDir()) != null) {
+            byLabel.put(ServiceCounters.Kind.DAMAGED.label(), 1L);
         }
         return new NodeReport(
                 configuration.nodeId(), configuration.ingress(), run, byLabel, byType);

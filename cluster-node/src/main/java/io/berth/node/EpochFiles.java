@@ -31,9 +31,14 @@ public final class EpochFiles {
 
     /** Keeps an epoch that has come into force; a lower one than before changes nothing. */
     static void keepUsed(final Path nodeDir, final int epoch) throws IOException {
-        if (epoch > used(nodeDir)) {
-            write(nodeDir.resolve(USED), epoch);
+        try {
+            if (epoch <= used(nodeDir)) {
+                return;
+            }
+        } catch (final IOException ignored) {
+            // The file is damaged, and the log is the next best source.
         }
+        write(nodeDir.resolve(USED), epoch);
     }
 
     /**

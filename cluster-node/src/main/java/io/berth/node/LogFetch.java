@@ -8,12 +8,11 @@ import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusterCounters;
+import io.berth.storage.DurableFiles;
 import io.berth.transport.ProcessClock;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -163,11 +162,8 @@ final class LogFetch implements AutoCloseable {
     /** Ends the copying, and makes what was copied this node's own. */
     void moveTo(final Path recordingLog) throws IOException {
         backup.close();
-        Files.move(
-                dir.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
-                recordingLog,
-                StandardCopyOption.REPLACE_EXISTING,
-                StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(
+                dir.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME), recordingLog);
     }
 
     @Override

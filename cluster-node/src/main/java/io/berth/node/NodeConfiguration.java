@@ -4,9 +4,11 @@ import io.berth.cluster.EntrySkip;
 import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
+import io.berth.control.ControlChannel;
 import io.berth.metrics.HttpAddress;
 import io.berth.placement.state.CellSettings;
 import io.berth.transport.DriverDirectory;
+import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Everything that a node is told from outside, read and checked. Durations in nanoseconds, lengths
@@ -51,6 +54,7 @@ public record NodeConfiguration(
         long codeBytes,
         long minSharedMemory,
         int outboxMessages,
+        long scrubIntervalNs,
         BackupSettings backup,
         RestartMode restart,
         InetSocketAddress httpAddress,
@@ -154,6 +158,11 @@ public record NodeConfiguration(
                         properties.size("berth.code.max.size", 4L << 30, 1 << 20, 1L << 40),
                         properties.size("berth.shm.min", -1, 0, 1L << 40),
                         properties.number("berth.outbox.messages", 4_096, 16, 1 << 20),
+                        properties.durationNs(
+                                "berth.scrub.interval",
+                                21_600 * SECOND,
+                                SECOND,
+                                30 * 86_400 * SECOND),
                         backup,
                         RestartMode.read(properties),
                         HttpAddress.read(properties),
@@ -207,6 +216,14 @@ public record NodeConfiguration(
     /** Where clients reach the nodes: {@code 0=host:port,1=host:port,…}. */
     public String ingress() {
         return MemberEndpoints.ingressEndpoints(members);
+    }
+
+    /** Returns a channel to the control service of each other node. */
+    List<ControlChannel> otherNodes(final Supplier<Identity> key) {
+        return members.stream()
+                .filter(member -> member.id() != nodeId)
+                .flatMap(member -> ControlChannel.to(member.ingress(), key).stream())
+                .toList();
     }
 
     /** Of all nodes of the cell. */

@@ -107,9 +107,10 @@ public final class NodeLauncher {
                 run = new Run(args);
                 final NodeConfiguration configuration = configuration(args);
                 final int code = runNode(configuration);
-                if (!run.isRestart
-                        || stopRequested.get()
-                        || configuration.restart() == RestartMode.EXIT) {
+                final boolean startsAgain =
+                        run.isRepair
+                                || run.isRestart && configuration.restart() != RestartMode.EXIT;
+                if (!startsAgain || stopRequested.get()) {
                     return code;
                 }
             }
@@ -172,6 +173,8 @@ public final class NodeLauncher {
                 new BerthNode.Context(configuration)
                         .driverDirectory(locks.driverDirectory())
                         .log(log)
+                        .recovered()
+                        .restartHook(run::repair)
                         .terminationHook(run.ended::countDown);
         customiser.accept(context);
         final BerthNode node = BerthNode.launch(context);
@@ -183,7 +186,10 @@ public final class NodeLauncher {
                     new FunctionsRoute(context.window(), node.codeKeeper().store()));
             control.route(TenantRoute.PATH, new TenantRoute(configuration, context.window()));
             control.route(Look.PATH, new AttemptRoute(context.window(), control::isSettled));
+            context.integrity().serve(control);
+
             control.admitBy(context.access());
+            monitor.watch(context.integrity(), node.codeKeeper());
             monitor.watch(context.window());
             control.watch(context.window());
             log(out, "ready");
@@ -197,7 +203,7 @@ public final class NodeLauncher {
             log(out, "stopped");
             return EXIT_OK;
         }
-        if (run.isRestart) {
+        if (run.isRestart || run.isRepair) {
             log(out, "stopped for a restart");
             return EXIT_OK;
         }
@@ -231,9 +237,16 @@ public final class NodeLauncher {
         private final CountDownLatch ended = new CountDownLatch(1);
         private final String[] args;
         private volatile boolean isRestart;
+        private volatile boolean isRepair;
 
         Run(final String[] args) {
             this.args = args;
+        }
+
+        /** Restarts in this process, because a local cluster has no supervisor. */
+        void repair() {
+            isRepair = true;
+            ended.countDown();
         }
 
         @Override

@@ -6,7 +6,11 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.berth.code.FileTrees;
+import io.berth.storage.DurableFiles;
 import io.berth.transport.DriverSetup;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -115,8 +119,22 @@ public final class NodeLog implements AutoCloseable {
      *     member reads the log there.
      */
     public Purged purge(final long position) {
+        syncKeptSnapshots();
         final long snapshots = purgeSnapshots();
         return new Purged(purgeSegments(position), snapshots);
+    }
+
+    /** What replaces the purged data must be on the disk first. */
+    private void syncKeptSnapshots() {
+        try {
+            DurableFiles.syncTree(clusterDir.resolveSibling("archive"));
+        } catch (final NoSuchFileException purgedMeanwhile) {
+            // The other purge has synced them.
+            return;
+        } catch (final IOException failure) {
+            throw new IllegalStateException(
+                    "the snapshots cannot be synced: " + FileTrees.reason(failure), failure);
+        }
     }
 
     private long purgeSegments(final long position) {

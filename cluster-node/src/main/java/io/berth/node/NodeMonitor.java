@@ -6,6 +6,7 @@ import io.berth.metrics.CounterMetrics;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import io.berth.placement.CellOverview;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -40,11 +41,14 @@ final class NodeMonitor implements Monitored {
             berth-backup-time berth_node_backup_timestamp_seconds Time of the newest backup, 0 without one
             berth-backup-interval berth_node_backup_interval_seconds Time between backups, 0 where they are off
             berth-backup-failures berth_node_backup_failures_total Backups that failed
+            berth-missing-code berth_node_missing_code_files Files of code that the node still has to fetch
             berth-collections berth_node_garbage_collections_total Garbage collections
             """;
 
     private final NodeConfiguration configuration;
     private volatile ServiceWindow service;
+    private volatile NodeIntegrity integrity;
+    private volatile CodeKeeper code;
 
     NodeMonitor(final NodeConfiguration configuration) {
         this.configuration = configuration;
@@ -58,6 +62,12 @@ final class NodeMonitor implements Monitored {
         service = window;
     }
 
+    /** Is called before the window is given. */
+    void watch(final NodeIntegrity ofData, final CodeKeeper ofCode) {
+        integrity = ofData;
+        code = ofCode;
+    }
+
     @Override
     public String whyNotLive() {
         final ServiceWindow window = service;
@@ -69,12 +79,20 @@ final class NodeMonitor implements Monitored {
     @Override
     public String whyNotReady() {
         final ServiceWindow window = service;
-        return window == null
-                ? "it starts, fetches the log or ends"
-                : whyNotReady(
+        if (window == null) {
+            final String damage = NodeRepair.reason(configuration.nodeDir());
+            return damage == null
+                    ? "it starts, fetches the log or ends"
+                    : damage + "; the node waits for a copy from the others";
+        }
+        final String ofLog =
+                whyNotReady(
                         NodeOperations.readStatus(configuration.aeronDir()),
                         window.position(),
                         window.stillNs());
+        return ofLog != null || code == null || code.hasFetched()
+                ? ofLog
+                : "it has not fetched the code of all functions yet";
     }
 
     static String whyNotReady(final NodeStatus status, final long position, final long stillNs) {
@@ -106,6 +124,7 @@ final class NodeMonitor implements Monitored {
                 "berth_node_members",
                 "Nodes that the cell should have",
                 configuration.members().size());
+        collectIntegrity(samples);
         final CellOverview cell = overview();
         if (service == null) {
             return;
@@ -135,6 +154,29 @@ final class NodeMonitor implements Monitored {
                 CellMetrics.addState(samples, cell);
                 CellMetrics.addLoad(samples, cell);
             }
+        }
+    }
+
+    private void collectIntegrity(final Samples samples) {
+        final Path nodeDir = configuration.nodeDir();
+        final boolean isDamaged =
+                NodeRepair.reason(nodeDir) != null
+                        || integrity != null && integrity.damage() != null;
+        samples.add(
+                "berth_node_damaged", "1 while the data of the node is damaged", isDamaged ? 1 : 0);
+        samples.add(
+                "berth_node_repair_timestamp_seconds",
+                "When the node last set damaged data aside, 0 if it never did",
+                NodeRepair.lastRepairS(nodeDir));
+        if (integrity != null) {
+            samples.add(
+                    "berth_node_synced_position_bytes",
+                    "Up to where its log is on its disk",
+                    integrity.syncedPosition());
+            samples.add(
+                    "berth_node_scrub_timestamp_seconds",
+                    "When the last scrub found log and snapshots whole, 0 before the first",
+                    integrity.lastScrubS());
         }
     }
 }

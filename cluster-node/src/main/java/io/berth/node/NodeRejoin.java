@@ -9,6 +9,8 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.berth.node.disk.Recovery;
+import io.berth.storage.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +57,7 @@ final class NodeRejoin implements AutoCloseable {
     private final BooleanSupplier isStopped;
     private final BerthNode.Context ctx;
     private final boolean wasEmpty;
+    private final boolean isDamaged;
     private final MediaDriver driver;
     private final Archive archive;
     private final Aeron aeron;
@@ -71,6 +74,7 @@ final class NodeRejoin implements AutoCloseable {
         this.log = log;
         this.isStopped = isStopped;
         wasEmpty = !hasSegments(configuration.nodeDir().resolve("archive"));
+        isDamaged = NodeRepair.reason(configuration.nodeDir()) != null;
         ctx = new BerthNode.Context(configuration);
         ctx.conclude();
         idle =
@@ -87,6 +91,12 @@ final class NodeRejoin implements AutoCloseable {
             launched =
                     Archive.launch(
                             ctx.archiveContext(driver.sharedAgentInvoker())
+                                    // If it told others that it has no log, they might start a new
+                                    // cluster.
+                                    .controlChannelEnabled(!isDamaged)
+                                    .archiveClientContext(
+                                            new AeronArchive.Context()
+                                                    .controlResponseChannel(responseChannel()))
                                     .threadingMode(ArchiveThreadingMode.INVOKER));
             aeron = Aeron.connect(ctx.invokedAeronContext(driver.sharedAgentInvoker()));
             fetchedPosition =
@@ -110,31 +120,46 @@ final class NodeRejoin implements AutoCloseable {
             final Consumer<String> log,
             final BooleanSupplier isStopped) {
         final Path nodeDir = configuration.nodeDir();
-        if (configuration.members().size() == 1) {
-            return;
-        }
         try {
-            if (hasData(nodeDir)) {
+            final Path fetching = nodeDir.resolve(FETCHING);
+            if (Files.exists(fetching)) {
+                log.accept("a fetch of the log was cut off: it begins anew");
+                IoUtil.delete(nodeDir.resolve("archive").toFile(), false);
+                Files.deleteIfExists(recordingLog(nodeDir.resolve("cluster")));
+                DurableFiles.delete(fetching);
+            }
+            if (!NodeRepair.recover(configuration, log)) {
+                log.accept(
+                        "ALARM: "
+                                + NodeRepair.reason(nodeDir)
+                                + "; this node moves its data to "
+                                + nodeDir.resolve(NodeRepair.SET_ASIDE)
+                                + " and fetches a copy from the other nodes");
+                NodeRepair.setAside(nodeDir);
+            } else if (configuration.members().size() == 1) {
+                return;
+            } else if (hasData(nodeDir)) {
                 if (!isOutdated(configuration, log, isStopped)) {
                     return;
                 }
                 setAside(nodeDir);
             }
-            final Path fetching = nodeDir.resolve(FETCHING);
-            if (Files.exists(fetching)) {
-                log.accept("a fetch of the log was cut off: it begins anew");
-                IoUtil.delete(nodeDir.resolve("archive").toFile(), false);
-                Files.delete(fetching);
-            }
             try (NodeRejoin rejoin = new NodeRejoin(configuration, log, isStopped)) {
                 rejoin.run();
             }
             if (hasData(nodeDir)) {
+                // This syncs the copy, which must happen before the node votes.
+                Recovery.run(nodeDir, false, log);
+                DurableFiles.delete(fetching);
+                DurableFiles.delete(nodeDir.resolve(NodeRepair.MARKER));
                 IoUtil.delete(nodeDir.resolve(OUTDATED).toFile(), true);
             }
         } catch (final IOException failure) {
             throw NodeStartException.badEnvironment(
-                    "the fetched log can't be kept in " + nodeDir + ": " + failure);
+                    "the data in "
+                            + nodeDir
+                            + " cannot be recovered: "
+                            + NodeLocks.reason(failure));
         }
     }
 
@@ -206,7 +231,7 @@ final class NodeRejoin implements AutoCloseable {
     }
 
     private void run() throws IOException {
-        MemberData.Step step = MemberData.Step.ASK_AGAIN;
+        MemberData.Step step = isDamaged ? MemberData.Step.FETCH : MemberData.Step.ASK_AGAIN;
         while (step == MemberData.Step.ASK_AGAIN && !isStopped.getAsBoolean()) {
             step = ask();
         }
@@ -322,11 +347,12 @@ final class NodeRejoin implements AutoCloseable {
         return new AeronArchive.Context()
                 .agentInvoker(archive.invoker())
                 .controlRequestChannel("aeron:udp?endpoint=localhost:0")
-                .controlResponseChannel(
-                        "aeron:udp?endpoint="
-                                + MemberEndpoints.host(configuration.self().archive())
-                                + ":0")
+                .controlResponseChannel(responseChannel())
                 .controlTermBufferLength(64 << 10);
+    }
+
+    private String responseChannel() {
+        return "aeron:udp?endpoint=" + MemberEndpoints.host(configuration.self().archive()) + ":0";
     }
 
     private void fetch() throws IOException {
@@ -334,7 +360,7 @@ final class NodeRejoin implements AutoCloseable {
                 "this node has no data, and the cell has a log: it takes no part until it has it");
         final Path fetching = configuration.nodeDir().resolve(FETCHING);
         if (wasEmpty) {
-            Files.createFile(fetching);
+            DurableFiles.write(fetching, new byte[0]);
         }
         try (LogFetch fetch =
                 new LogFetch(
@@ -350,11 +376,11 @@ final class NodeRejoin implements AutoCloseable {
                 report(
                         fetch.hasLeader()
                                 ? "has fetched the log up to position " + fetch.position()
-                                : "this node has no data and waits until the others have a leader");
+                                : "this node has no data and waits until the others have a leader; "
+                                        + NodeRepair.WITHOUT_MAJORITY);
             }
             if (fetch.isComplete()) {
                 final long position = fetch.position();
-                Files.deleteIfExists(fetching);
                 fetch.moveTo(recordingLog(configuration.nodeDir().resolve("cluster")));
                 log.accept("has fetched all up to position " + position + ": it joins the cell");
             }

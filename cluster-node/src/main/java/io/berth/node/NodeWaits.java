@@ -64,6 +64,11 @@ final class NodeWaits implements AutoCloseable {
         return timers;
     }
 
+    /** Wakes the service, although the log has nothing new for it. */
+    void interruptServiceWait() {
+        service.wake();
+    }
+
     SocketWaiter node() {
         return node;
     }

@@ -8,6 +8,7 @@ import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingState;
 import io.aeron.cluster.RecordingLog;
 import io.berth.code.CodeStore;
+import io.berth.node.disk.ArchiveCatalog;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -207,6 +208,7 @@ final class SnapshotBackup {
                     .startPosition(position)
                     .stopPosition(position)
                     .stopTimestamp(time().toEpochMilli());
+            ArchiveCatalog.addChecksum(buffer.byteArray(), recording.offset() - ENTRY_HEADER);
             return true;
         }
         final long start = recording.startPosition();

@@ -6,6 +6,7 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.berth.node.disk.FrameChecksum;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.ProcessClock;
 import java.util.concurrent.TimeUnit;
@@ -85,12 +86,17 @@ final class TransportContexts {
                         .replayerThreadFactory(NodeThreads.named(NodeThreads.REPLAYER))
                         .segmentFileLength(configuration.archiveSegmentLength())
                         .fileSyncLevel(configuration.fileSyncLevel())
-                        .catalogFileSyncLevel(configuration.fileSyncLevel())
+                        .catalogFileSyncLevel(Math.max(1, configuration.fileSyncLevel()))
+                        .recordChecksum(new FrameChecksum())
+                        .replayChecksum(new FrameChecksum())
                         .lowStorageSpaceThreshold(DiskSpace.LEAST_FOR_ARCHIVE)
                         .controlTermBufferLength(64 << 10)
                         .epochClock(ProcessClock.INSTANCE)
                         .conductorCycleThresholdNs(CYCLE_THRESHOLD_NS)
-                        .errorHandler(ctx.errorHandler());
+                        .errorHandler(
+                                ctx.integrity() == null
+                                        ? ctx.errorHandler()
+                                        : ctx.integrity().archiveErrors(ctx.errorHandler()));
         if (driverInvoker != null) {
             archive.mediaDriverAgentInvoker(driverInvoker);
         }

@@ -2,6 +2,7 @@ package io.berth.node;
 
 import io.aeron.cluster.client.ClusterEvent;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,18 +19,22 @@ final class TruncationGuard {
             Pattern.compile("Truncating Cluster Log .* newPosition=(\\d+)");
 
     private final LongSupplier appliedPosition;
+    private final LongConsumer listener;
     private final Runnable terminationHook;
     private final Consumer<String> log;
 
     /**
      * @param appliedPosition how far the log has been applied.
-     * @param terminationHook ends the node.
+     * @param listener is told the new end of the log.
+     * @param terminationHook restarts the node.
      */
     TruncationGuard(
             final LongSupplier appliedPosition,
+            final LongConsumer listener,
             final Runnable terminationHook,
             final Consumer<String> log) {
         this.appliedPosition = appliedPosition;
+        this.listener = listener;
         this.terminationHook = terminationHook;
         this.log = log;
     }
@@ -48,6 +53,7 @@ final class TruncationGuard {
     }
 
     private void onTruncation(final long position) {
+        listener.accept(position);
         final long applied = appliedPosition.getAsLong();
         if (applied > position) {
             log.accept(

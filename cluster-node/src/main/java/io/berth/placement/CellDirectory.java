@@ -1,6 +1,7 @@
 package io.berth.placement;
 
 import io.berth.placement.state.CellTable;
+import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.WorkerState;
@@ -11,6 +12,7 @@ import java.util.List;
 public final class CellDirectory {
     private final LogEntries entries;
     private final PlacementState state;
+    private final Leases leases;
 
     /**
      * A worker that the log knows.
@@ -22,6 +24,7 @@ public final class CellDirectory {
     CellDirectory(final PlacementCore core, final LogEntries entries) {
         this.entries = entries;
         state = core.state;
+        leases = core.leases;
     }
 
     /** Also those that are dead, until they are forgotten. */
@@ -54,6 +57,19 @@ public final class CellDirectory {
     /** Returns how many log entries have been applied, counted as in a status reply. */
     public long entries() {
         return entries.count();
+    }
+
+    /** Returns how long a run can go on unheard: a worker's lease and the longest timeout. */
+    public long longestRunNs() {
+        long longestNs = 0;
+        for (int function = 0; function < state.functions.highWater(); function++) {
+            if (state.functions.isLive(function)) {
+                longestNs =
+                        Math.max(
+                                longestNs, state.functions.get(function, FunctionTable.TIMEOUT_NS));
+            }
+        }
+        return longestNs + leases.leaseNs();
     }
 
     /** Raised by a restore. */

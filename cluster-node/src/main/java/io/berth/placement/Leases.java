@@ -74,7 +74,7 @@ final class Leases {
         return state.settings.workerShortGraceNs() + extraNs() + extraNs() / SLOW_CLOCK;
     }
 
-    private long leaseNs() {
+    long leaseNs() {
         return state.settings.leaseNs() + extraNs();
     }
 

@@ -11,6 +11,7 @@ import io.berth.placement.ClientMessages.Placed;
 import io.berth.placement.EgressMessage;
 import io.berth.placement.Messages;
 import io.berth.placement.OperatorMessages;
+import io.berth.placement.OperatorMessages.AdminResult;
 import io.berth.placement.OperatorMessages.StatusReply;
 import io.berth.placement.OperatorPages;
 import io.berth.placement.OperatorPages.FunctionPage;
@@ -19,6 +20,7 @@ import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.Preface;
 import io.berth.placement.VersionMessages.FunctionRoute;
 import io.berth.placement.WorkerMessages.StartSandbox;
+import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CellBookingsDecoder;
 import io.berth.schemas.protocol.FunctionPageDecoder;
@@ -519,5 +521,45 @@ class EgressPublisherTest {
         start.kind = SandboxKind.PROCESS;
         publisher.send(start);
         assertEquals(SandboxKind.NONE, decoded(new StartSandboxDecoder()).kind());
+    }
+
+    @Test
+    void shouldHoldTheResponseToAChangeUntilAMajorityHasItAndNumberItWhenItLeaves() {
+        final Durability durability = new Durability();
+        publisher.holdIn(new HeldResponses(durability));
+        durability.onChange(640);
+
+        publisher.send(new AdminResult(SESSION, 1, 0, 0, RejectReason.NONE));
+        publisher.onPeerVersion(SESSION, 3);
+        publisher.storagePolicy(SESSION, 2, StoragePolicy.DEFAULT);
+        durability.onMajority(639);
+        publisher.release();
+
+        assertEquals(1, sessions.sent.size());
+        assertEquals(640, durability.awaited());
+
+        durability.onMajority(640);
+        publisher.release();
+
+        final AdminResultDecoder result =
+                new AdminResultDecoder()
+                        .wrapAndApplyHeader(sessions.sent.get(1), 0, new MessageHeaderDecoder());
+        assertEquals(1, result.correlationId());
+        assertEquals(
+                2, sessions.sent.get(1).getLong(MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES));
+    }
+
+    @Test
+    void shouldNeverAcknowledgeAChangeAfterLosingTheLead() {
+        final Durability durability = new Durability();
+        publisher.holdIn(new HeldResponses(durability));
+        durability.onChange(640);
+        publisher.send(new AdminResult(SESSION, 1, 0, 0, RejectReason.NONE));
+
+        publisher.onNewTerm(TERM + 1);
+        durability.onMajority(640);
+        publisher.release();
+
+        assertEquals(List.of(), sessions.sent);
     }
 }

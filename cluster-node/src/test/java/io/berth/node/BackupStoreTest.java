@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.archive.ArchiveMarkFile;
+import io.aeron.archive.codecs.CatalogHeaderEncoder;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +28,13 @@ class BackupStoreTest {
     @TempDir private Path dir;
 
     static void fill(final SnapshotBackup.Target target) throws IOException {
-        target.put(SnapshotBackup.CATALOG, out -> out.write(1));
+        final UnsafeBuffer catalog = new UnsafeBuffer(new byte[CatalogHeaderEncoder.BLOCK_LENGTH]);
+        new CatalogHeaderEncoder()
+                .wrap(catalog, 0)
+                .version(ArchiveMarkFile.SEMANTIC_VERSION)
+                .length(catalog.capacity())
+                .alignment(64);
+        target.put(SnapshotBackup.CATALOG, out -> out.write(catalog.byteArray()));
         target.put(SnapshotBackup.RECORDING_LOG, out -> out.write(2));
         target.put(
                 BackupManifest.FILE,

@@ -53,7 +53,8 @@ class NodeRejoinTest {
                             () -> {
                                 NodeRejoin.run(configuration, log::add, () -> false);
                                 nodes[configuration.nodeId()] = launch(configuration);
-                            }));
+                            },
+                            work -> new Thread(work).start()));
         }
         for (final CompletableFuture<Void> rejoin : rejoins) {
             rejoin.get(LIMIT_S, TimeUnit.SECONDS);

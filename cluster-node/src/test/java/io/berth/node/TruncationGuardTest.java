@@ -32,7 +32,7 @@ class TruncationGuardTest {
     }
 
     private void tell(final Throwable problem) {
-        new TruncationGuard(() -> APPLIED, () -> ends++, lines::add)
+        new TruncationGuard(() -> APPLIED, position -> {}, () -> ends++, lines::add)
                 .errors(handled::add)
                 .onError(problem);
     }

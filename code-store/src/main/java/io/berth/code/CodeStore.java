@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,11 +20,11 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -41,7 +42,7 @@ public final class CodeStore {
     public static final long SHORT_GRACE_NS = TimeUnit.MINUTES.toNanos(2);
 
     private static final long UPLOAD_SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final long SCRUB_NS = TimeUnit.DAYS.toNanos(1);
+
     private static final int MOST_UPLOADS = 256;
 
     /** What a file counts at least, which also bounds their number, and so the heap. */
@@ -66,7 +67,7 @@ public final class CodeStore {
         private final Path path;
         private final long length;
         private long usedNs = clockNs.getAsLong();
-        private long checkedNs = usedNs;
+
         private boolean isOfSnapshot;
 
         /** The archive that it names, if any; null: not read yet. */
@@ -227,19 +228,25 @@ public final class CodeStore {
         }
     }
 
-    /** Checks the file that has waited longest for it, if that is a day. */
-    public void scrub() throws IOException {
-        final Optional<Stored> due;
+    /**
+     * Checks every file and deletes those that are damaged.
+     *
+     * @param pace is given the length of each file first. It waits, and returns whether to go on.
+     */
+    public void scrub(final LongPredicate pace) throws IOException {
+        final List<Stored> all;
         synchronized (this) {
-            final long nowNs = clockNs.getAsLong();
-            due =
-                    files().values().stream()
-                            .filter(stored -> nowNs - stored.checkedNs >= SCRUB_NS)
-                            .max(Comparator.comparingLong(stored -> nowNs - stored.checkedNs));
-            due.ifPresent(stored -> stored.checkedNs = nowNs);
+            all = List.copyOf(files().values());
         }
-        if (due.isPresent()) {
-            check(due.get());
+        for (final Stored stored : all) {
+            if (!pace.test(stored.length)) {
+                return;
+            }
+            try {
+                check(stored);
+            } catch (final NoSuchFileException ignored) {
+                // Nothing names it any more, or the next mark finds it missing.
+            }
         }
     }
 

@@ -141,8 +141,7 @@ class CodeStoreTest {
         Files.writeString(file(archive), "rot");
         assertEquals(Set.of(), after(TimeUnit.DAYS.toNanos(1), manifest));
 
-        store.scrub();
-        store.scrub();
+        store.scrub(length -> true);
 
         assertEquals(Set.of(archive), after(0, manifest));
         assertEquals(1, said.size());

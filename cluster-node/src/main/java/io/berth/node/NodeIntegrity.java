@@ -1,0 +1,96 @@
+package io.berth.node;
+
+import io.berth.code.CodeStore;
+import io.berth.code.FileTrees;
+import io.berth.control.Fields;
+import io.berth.node.disk.LogSync;
+import java.io.IOException;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+
+/** The parts of a running node that keep its data durable and find damage in it. */
+final class NodeIntegrity implements AutoCloseable {
+    private final BerthNode.Context ctx;
+    private final LogSync sync;
+    private final NodeRepair repair;
+    private final SyncKeeper syncKeeper;
+    private final DigestWatch digests;
+    private final Scrubber scrubber;
+    private final EpochRaiser epochRaiser;
+    private MajoritySync majority;
+
+    /** Is made before the node starts, and after its data has been recovered. */
+    NodeIntegrity(final BerthNode.Context ctx) throws IOException {
+        this.ctx = ctx;
+        sync = LogSync.open(ctx.configuration().nodeDir());
+        repair = new NodeRepair(ctx);
+        syncKeeper = new SyncKeeper(ctx, sync, repair);
+        epochRaiser = new EpochRaiser(ctx);
+        digests = new DigestWatch(ctx, repair);
+        scrubber = new Scrubber(ctx, repair, digests::canSpareThisNode);
+    }
+
+    /** A benchmark's service has no window, and nothing to keep. */
+    void start(final CodeStore code) {
+        if (ctx.window() != null) {
+            majority = MajoritySync.start(ctx, syncKeeper::synced);
+            syncKeeper.start(majority::update);
+            digests.start();
+            epochRaiser.start();
+            scrubber.start(code);
+        }
+    }
+
+    void serve(final ControlServer control) {
+        control.route(DigestWatch.PATH, digests::serve);
+        control.openRoute(
+                MajoritySync.PATH,
+                request ->
+                        request.answer(
+                                new Fields()
+                                        .with(
+                                                "position",
+                                                syncKeeper.awaitSynced(
+                                                        request.number("position"),
+                                                        MajoritySync.RESPONSE_MS))));
+    }
+
+    /** Returns what is damaged, or null. */
+    String damage() {
+        return repair.damage();
+    }
+
+    long syncedPosition() {
+        return syncKeeper.synced();
+    }
+
+    long lastScrubS() {
+        return scrubber.lastPassS();
+    }
+
+    /** The archive refuses to replay a damaged frame, to this node and to the others. */
+    ErrorHandler archiveErrors(final ErrorHandler handler) {
+        return problem -> {
+            handler.onError(problem);
+            final String message = String.valueOf(problem.getMessage());
+            if (message.contains("checksum mismatch")
+                    || message.contains("unexpected end of recording")) {
+                scrubber.hurry();
+            }
+        };
+    }
+
+    /** A new leader has had this node's log cut. */
+    void onTruncation(final long position) {
+        try {
+            sync.truncatedTo(position);
+        } catch (final IOException failure) {
+            repair.request(FileTrees.reason(failure));
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(epochRaiser, scrubber, digests, majority, syncKeeper);
+    }
+}

@@ -1,0 +1,104 @@
+package io.berth.node;
+
+import io.berth.cluster.Durability;
+import io.berth.code.FileTrees;
+import io.berth.config.BackgroundThread;
+import io.berth.node.disk.DamageException;
+import io.berth.node.disk.LogSync;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Syncs this node's log after each change, each snapshot and each election, and every 30 s. It has
+ * a thread of its own, so calls never wait for the disk.
+ */
+final class SyncKeeper implements AutoCloseable {
+    private static final long LOOK_MS = 1_000;
+    private static final long ELECTION_POLL_MS = 20;
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long JOIN_MS = 5_000;
+
+    private final BerthNode.Context ctx;
+    private final Durability durability;
+    private final LogSync sync;
+    private final NodeRepair repair;
+    private final BackgroundThread thread = new BackgroundThread("berth-sync", JOIN_MS, this::run);
+
+    private volatile long synced;
+    private volatile Runnable afterSync = () -> {};
+    private volatile boolean isClosing;
+    private long syncedAtNs = System.nanoTime();
+    private boolean hasComplained;
+
+    SyncKeeper(final BerthNode.Context ctx, final LogSync sync, final NodeRepair repair) {
+        this.ctx = ctx;
+        this.sync = sync;
+        this.repair = repair;
+        durability = ctx.storage().durability();
+    }
+
+    void start(final Runnable listener) {
+        afterSync = listener;
+        thread.start();
+    }
+
+    /** Returns the position up to which this run of the node has synced the log. */
+    long synced() {
+        return synced;
+    }
+
+    /** Returns {@link #synced} once it has reached this position, or after the time limit. */
+    long awaitSynced(final long position, final long limitMs) {
+        durability.await(() -> synced >= position || isClosing, limitMs);
+        return synced;
+    }
+
+    private void run() {
+        try (NodeOperations node = NodeOperations.open(ctx.configuration().aeronDir())) {
+            while (!isClosing) {
+                final boolean hasChange =
+                        durability.await(
+                                () -> durability.lastChange() > synced || isClosing, LOOK_MS);
+                // During an election the node may apply entries that are cut off afterwards.
+                final long applied = Math.max(durability.lastChange(), ctx.window().position());
+                if (!node.status().isSettled()) {
+                    thread.pause(hasChange ? ELECTION_POLL_MS : 0);
+                } else if (hasChange
+                        || sync.hasNewEntries()
+                        || applied > synced && System.nanoTime() - syncedAtNs > INTERVAL_NS) {
+                    syncTo(applied);
+                }
+            }
+        }
+    }
+
+    private void syncTo(final long position) {
+        try {
+            sync.sync(position);
+            syncedAtNs = System.nanoTime();
+            synced = position;
+            hasComplained = false;
+            durability.signal();
+            afterSync.run();
+        } catch (final DamageException damage) {
+            repair.request(damage.getMessage());
+            thread.pause(LOOK_MS);
+        } catch (final IOException failure) {
+            if (!hasComplained) {
+                ctx.log()
+                        .accept(
+                                "warning: the log cannot be synced, so this node acknowledges no change: "
+                                        + FileTrees.reason(failure));
+            }
+            hasComplained = true;
+            thread.pause(LOOK_MS);
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosing = true;
+        durability.signal();
+        thread.close();
+    }
+}
