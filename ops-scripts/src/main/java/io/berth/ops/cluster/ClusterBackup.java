@@ -2,6 +2,8 @@ package io.berth.ops.cluster;
 
 import io.berth.node.BackupManifest;
 import io.berth.node.EpochFiles;
+import io.berth.node.NodeRepair;
+import io.berth.node.disk.Recovery;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;
@@ -43,6 +45,26 @@ public final class ClusterBackup {
         return take(to, target -> withAllCode(write(target), target), lines);
     }
 
+    /** Checks the backup in a directory, and returns the report. */
+    public static Map<String, Object> verify(final Path directory, final Consumer<String> lines) {
+        final StoredBackup backup = StoredBackup.in(directory);
+        final int damaged = backup.verify(lines);
+        if (damaged > 0) {
+            throw new CheckFailed(
+                    "the state in the backup is whole, but files of code are damaged: " + damaged);
+        }
+        lines.accept(
+                "the backup in %s is whole; it holds the state of %s"
+                        .formatted(backup.directory(), backup.manifest().takenAt()));
+        return Map.of(
+                "directory",
+                backup.directory().toString(),
+                "takenAt",
+                backup.manifest().takenAt(),
+                "verified",
+                true);
+    }
+
     /** One node may lack code that a majority has. A node that is asked over TCP sees to that. */
     private BackupManifest withAllCode(final BackupManifest ofOne, final Path target)
             throws IOException {
@@ -72,7 +94,9 @@ public final class ClusterBackup {
             final int node =
                     Collections.max(
                             local.ids(),
-                            Comparator.comparingLong(id -> lastWrittenMs(local.node(id))));
+                            Comparator.comparing(
+                                            (Integer id) -> isSound(NodeFiles.data(local.node(id))))
+                                    .thenComparingLong(id -> lastWrittenMs(local.node(id))));
             return copy(
                     local.directory().toString(),
                     node,
@@ -122,6 +146,14 @@ public final class ClusterBackup {
     static BackupManifest copy(
             final String cell, final int node, final int epoch, final Path data, final Path target)
             throws IOException {
+        if (NodeRepair.reason(data) != null) {
+            throw new CheckFailed(
+                    "node "
+                            + node
+                            + " is not backed up, because "
+                            + NodeRepair.reason(data)
+                            + "; use another node");
+        }
         if (!NodeFiles.areIn(data)) {
             throw new UserError("node " + node + " has no state to back up in " + data);
         }
@@ -139,6 +171,15 @@ public final class ClusterBackup {
             highest = Math.max(highest, EpochFiles.used(NodeFiles.data(node)));
         }
         return highest;
+    }
+
+    private static boolean isSound(final Path data) {
+        try {
+            Recovery.verify(data);
+            return NodeRepair.reason(data) == null && NodeFiles.areIn(data);
+        } catch (final IOException damaged) {
+            return false;
+        }
     }
 
     private static long lastWrittenMs(final LocalProcess node) {

@@ -36,6 +36,7 @@ public final class ClusterRestore {
     public int replace(final Path from) {
         final StoredBackup backup = StoredBackup.in(from);
         failIfANodeRuns();
+        backup.verify(lines);
         try {
             final int epoch = backup.epochAfter(ClusterBackup.highestEpoch(cluster));
             for (final LocalProcess node : cluster.nodes()) {

@@ -2,6 +2,7 @@ package io.berth.ops.cluster;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,7 +45,12 @@ final class NodeFiles {
         for (final String part : PARTS) {
             bytes += copyFlat(from.resolve(part), to.resolve(part));
         }
-        return bytes + addCode(from, to);
+        bytes += addCode(from, to);
+        for (final String part : WITH_CODE) {
+            DurableFiles.syncTree(to.resolve(part));
+        }
+        DurableFiles.sync(to);
+        return bytes;
     }
 
     /**
@@ -118,7 +124,7 @@ final class NodeFiles {
         final String name = file.getFileName().toString();
         return CodeKey.isFileName(name)
                 || name.matches(
-                        "cluster|archive|code|replaced|restored-epoch|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
+                        "cluster|archive|synced|code|replaced|restored-epoch|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
     }
 
     /**

@@ -74,6 +74,7 @@ public final class NodeHost {
     /** Puts a backup into the place of the stopped node's state. @return the report. */
     public Map<String, Object> restore(final Path from) {
         final StoredBackup backup = StoredBackup.in(from);
+        backup.verify(lines);
         return whileStopped(
                 () -> {
                     final int epoch = backup.epochAfter(EpochFiles.used(node.nodeDir()));

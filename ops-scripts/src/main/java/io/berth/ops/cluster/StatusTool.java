@@ -2,6 +2,7 @@ package io.berth.ops.cluster;
 
 import io.berth.client.CellStatus;
 import io.berth.client.WorkerInfo;
+import io.berth.node.NodeRepair;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.cell.WorkerList;
@@ -9,6 +10,7 @@ import io.berth.ops.output.TextTable;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +58,15 @@ public final class StatusTool {
                         ? views.stream().allMatch(NodeView::running)
                         : local.processes().allMatch(LocalProcess::isRunning);
         final String advice = epochs == null ? null : EpochTool.advice(epochs);
-        report.put("ok", hasLeader && allRun && digestsEqual && advice == null);
+        final List<String> data = dataProblems(views, hasLeader);
+        report.put(
+                "ok",
+                hasLeader
+                        && allRun
+                        && digestsEqual
+                        && advice == null
+                        && views.stream().noneMatch(view -> isDamaged(view.node())));
+        report.put("dataProblems", data);
         report.put("advice", advice);
         report.put("directory", local == null ? null : local.directory().toString());
         report.put("ingress", cluster.ingress());
@@ -85,6 +95,41 @@ public final class StatusTool {
             report.put("workers", WorkerList.of(workers));
         }
         return report;
+    }
+
+    private List<String> dataProblems(final List<NodeView> views, final boolean hasLeader) {
+        final List<String> lines = new ArrayList<>();
+        int withoutData = 0;
+        for (final NodeView view : views) {
+            final boolean isDamaged = isDamaged(view.node());
+            final long missing =
+                    view.running()
+                            ? cluster.counters(view.node()).labelled("berth-missing-code").orElse(0)
+                            : 0;
+            if (isDamaged) {
+                lines.add(
+                        "ALARM: the data of node "
+                                + view.node()
+                                + " is damaged; its log names the file");
+            } else if (missing > 0) {
+                lines.add(
+                        "node %d still has to fetch files of code: %d"
+                                .formatted(view.node(), missing));
+            }
+            withoutData += isDamaged || "FETCHING".equals(view.role()) ? 1 : 0;
+        }
+        if (!hasLeader
+                && 2 * withoutData >= views.size()
+                && (withoutData < views.size() || !lines.isEmpty())) {
+            lines.add("ALARM: " + NodeRepair.WITHOUT_MAJORITY);
+        }
+        return lines;
+    }
+
+    private boolean isDamaged(final int node) {
+        return cluster.counters(node).labelled("berth-damaged").orElse(0) == 1
+                || cluster instanceof LocalCluster local
+                        && NodeRepair.reason(NodeFiles.data(local.node(node))) != null;
     }
 
     /** As the leader knows it; null without one. */
@@ -147,6 +192,7 @@ public final class StatusTool {
                 .filter(Objects::nonNull)
                 .forEach(out::println);
         printDisks(nodes, out);
+        ((List<String>) report.get("dataProblems")).forEach(out::println);
         if (leader != null) {
             out.println(report.get("digests"));
         }

@@ -1,16 +1,23 @@
 package io.berth.ops.cluster;
 
+import io.berth.node.BackupChecksums;
 import io.berth.node.BackupManifest;
 import io.berth.node.EpochFiles;
 import io.berth.node.Membership;
 import io.berth.node.NodeAccess;
+import io.berth.node.NodeRepair;
+import io.berth.node.disk.DamageException;
+import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A whole backup in a directory of this machine. */
@@ -32,6 +39,34 @@ record StoredBackup(Path directory, BackupManifest manifest) {
             throw new UserError("cannot read " + ex.getFile() + ": " + Errors.reason(ex), ex);
         } catch (final IOException ex) {
             throw new UserError(none + hint(directory), ex);
+        }
+    }
+
+    /**
+     * Checks all files. A node can start without some code, so that is left to the caller to judge.
+     *
+     * @param lines takes a line for each damaged file of code, and one if there are no checksums.
+     * @return how many files of code are damaged.
+     * @throws CheckFailed if the state is damaged.
+     */
+    int verify(final Consumer<String> lines) {
+        try {
+            if (!BackupChecksums.verifyState(directory)) {
+                lines.accept(
+                        "the backup is of a release that wrote no checksums, so only its structure and its code were checked");
+            }
+            final List<Path> damaged = BackupChecksums.damagedCode(directory);
+            damaged.forEach(
+                    file ->
+                            lines.accept(
+                                    "warning: "
+                                            + file
+                                            + " is damaged: copy it from another backup, or deploy that function again"));
+            return damaged.size();
+        } catch (final DamageException damage) {
+            throw new CheckFailed(damage.getMessage() + "; use another backup", damage);
+        } catch (final IOException ex) {
+            throw new UserError("cannot read " + directory + ": " + Errors.reason(ex), ex);
         }
     }
 
@@ -70,6 +105,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         EpochFiles.markRestored(data, epoch);
         NodeFiles.putAside(data);
         NodeFiles.copy(directory, data);
+        DurableFiles.delete(data.resolve(NodeRepair.MARKER));
         Files.deleteIfExists(data.resolve(NodeAccess.KNOWN_FILE));
         Files.deleteIfExists(data.resolve(Membership.RESIZE_LOCK));
     }

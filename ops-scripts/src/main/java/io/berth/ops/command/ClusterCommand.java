@@ -253,9 +253,34 @@ public final class ClusterCommand {
         @Option(
                 names = "--to",
                 paramLabel = "DIR",
-                required = true,
                 description = "Directory for the backup, empty or not there yet.")
         private Path target;
+
+        @Option(
+                names = "--verify",
+                paramLabel = "DIR",
+                arity = "0..1",
+                description =
+                        "Check every file of the backup in DIR, or of the one that --to writes. Exits with 1 if one is damaged.")
+        private String verified;
+
+        @Override
+        protected void execute() {
+            Checks.check(
+                    target != null || verified != null && !verified.isEmpty(),
+                    "name the directory of the backup: --to DIR writes one, and --verify DIR checks one");
+            if (target != null) {
+                super.execute();
+            }
+            if (verified != null) {
+                final Map<String, Object> report =
+                        ClusterBackup.verify(
+                                verified.isEmpty() ? target : Path.of(verified), out::println);
+                if (target == null) {
+                    writeJson(report);
+                }
+            }
+        }
 
         @Override
         Map<String, ?> onHost(final NodeHost host) {

@@ -20,7 +20,7 @@ abstract class RecoveryCommand extends ReportingCommand {
     private Path config;
 
     @Override
-    protected final void execute() {
+    protected void execute() {
         check();
         if (config == null) {
             writeJson(onCell());
