@@ -9,6 +9,8 @@ import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.TextTable;
+import io.berth.proof.disk.CorruptionDrill;
+import io.berth.proof.disk.PowerLossDrill;
 import io.berth.proof.drill.ClientDrills;
 import io.berth.proof.drill.Drills;
 import io.berth.proof.harness.Drill;
@@ -80,10 +82,9 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            defaultValue = "5",
             description =
-                    "Rounds that 'partition' draws from the seed after its named cases, 0 to 1000 (default: ${DEFAULT-VALUE}).")
-    private int rounds;
+                    "Rounds that a drill draws from the seed, 0 to 1000 (default: 5 for 'partition', after its named cases; 50 for 'power-loss'; 200 for 'corruption').")
+    private Integer rounds;
 
     @Option(
             names = "--measure-only",
@@ -126,7 +127,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         }
         Checks.range("--rate", rate, 10, 10_000);
         Checks.range("--per-sandbox", perSandbox, 1, AdminClient.MAX_PER_SANDBOX);
-        Checks.range("--rounds", rounds, 0, 1_000);
+        Checks.range("--rounds", roundsOr(0), 0, 1_000);
         Checks.check(
                 "default".equals(profile) || "fast".equals(profile),
                 "--profile is default or fast");
@@ -135,13 +136,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
                 "--sessions are 1 to 950 each");
         final List<Drill> drills =
                 (names.contains(ALL) ? Drills.ALL : names.stream().map(Drills::named).toList())
-                        .stream()
-                                .map(
-                                        drill ->
-                                                drill.name().equals("sessions")
-                                                        ? ClientDrills.sessions(sessions)
-                                                        : drill)
-                                .toList();
+                        .stream().map(this::withOptions).toList();
         final List<DrillReport> reports = runAll(drills);
         print(reports);
         writeJson(report(reports));
@@ -153,6 +148,19 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         if (!failed.isEmpty()) {
             throw new CheckFailed("failed: " + String.join(", ", failed));
         }
+    }
+
+    private Drill withOptions(final Drill drill) {
+        return switch (drill.name()) {
+            case "sessions" -> ClientDrills.sessions(sessions);
+            case PowerLossDrill.NAME -> PowerLossDrill.of(roundsOr(PowerLossDrill.ROUNDS));
+            case CorruptionDrill.NAME -> CorruptionDrill.of(roundsOr(CorruptionDrill.CASES));
+            default -> drill;
+        };
+    }
+
+    private int roundsOr(final int fallback) {
+        return rounds == null ? fallback : rounds;
     }
 
     private void list() {
@@ -171,7 +179,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
                         seed,
                         3,
                         3,
-                        rounds,
+                        roundsOr(DrillSettings.defaults().rounds()),
                         keep == null ? null : directory(),
                         !measuresOnly,
                         perSandbox,

@@ -2,6 +2,8 @@ package io.berth.proof.drill;
 
 import io.berth.ops.UserError;
 import io.berth.ops.cluster.Signal;
+import io.berth.proof.disk.CorruptionDrill;
+import io.berth.proof.disk.PowerLossDrill;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.overload.NeighbourDrills;
 import io.berth.proof.overload.OverloadDrill;
@@ -36,6 +38,8 @@ public final class Drills {
                     ClientDrills.kill(TEN_S, TEN_S),
                     ClientDrills.sessions(ClientDrills.SESSIONS),
                     RestoreDrill.of(true),
+                    PowerLossDrill.of(PowerLossDrill.ROUNDS),
+                    CorruptionDrill.of(CorruptionDrill.CASES),
                     PartitionDrill.of(List.of()),
                     SkipEntryDrill.drill(),
                     LossDrill.of(LossDrill.FULL, TEN_S),

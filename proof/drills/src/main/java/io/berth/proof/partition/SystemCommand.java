@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * @param exit its exit code, {@link #NOT_FOUND} where there is no such command.
  * @param output what it said, on both streams.
  */
-record SystemCommand(int exit, String output) {
+public record SystemCommand(int exit, String output) {
     static final int NOT_FOUND = 127;
     private static final long LIMIT_S = 10;
     private static final List<Path> SYSTEM_PATHS =
@@ -26,7 +26,7 @@ record SystemCommand(int exit, String output) {
     }
 
     /** Runs it. @throws CheckFailed with one line where it fails. */
-    static String mustRun(final List<String> command) {
+    public static String mustRun(final List<String> command) {
         return mustRun(command, "");
     }
 
@@ -88,7 +88,7 @@ record SystemCommand(int exit, String output) {
     }
 
     /** Where a command of the system is. */
-    static java.util.Optional<Path> find(final String name) {
+    public static java.util.Optional<Path> find(final String name) {
         return SYSTEM_PATHS.stream()
                 .map(directory -> directory.resolve(name))
                 .filter(Files::isExecutable)

@@ -1,0 +1,226 @@
+package io.berth.proof.disk;
+
+import io.berth.node.NodeOperations;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.cluster.Signal;
+import io.berth.proof.front.HttpCaller;
+import io.berth.proof.harness.Drill;
+import io.berth.proof.harness.DrillContext;
+import io.berth.proof.harness.Harness;
+import io.berth.schemas.protocol.BookingMode;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.wire.Grant;
+import io.berth.wire.Identity;
+import io.berth.wire.KeyOrder;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+
+/** All nodes lose power at once while functions are deployed, keys change and calls run. */
+public final class PowerLossDrill {
+    public static final String NAME = "power-loss";
+    public static final int ROUNDS = 50;
+
+    private static final String CALLED = "called";
+    private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(5);
+    private static final int KEYS_A_ROUND = 4;
+    private static final int CHANGE_PAUSE_MS = 100;
+
+    private final DrillContext ctx;
+    private final LocalCluster cluster;
+    private final Random random;
+    private final List<VolatileDisk> disks = new ArrayList<>();
+    private final Queue<String> functions = new ConcurrentLinkedQueue<>();
+    private final Queue<String> withdrawnKeys = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger calls = new AtomicInteger();
+    private volatile boolean hasPower;
+    private int lostPages;
+
+    private PowerLossDrill(final DrillContext ctx) {
+        this.ctx = ctx;
+        random = new Random(ctx.settings().seed());
+        // A history would rightly object that the last calls are forgotten.
+        cluster =
+                ctx.start(
+                        ctx.newCluster()
+                                .records(false)
+                                .workers(1)
+                                .frontEnds(1)
+                                .httpPort(0)
+                                .nodeProperty("berth.log.term", "1m")
+                                .nodeProperty("berth.archive.segment", "1m"));
+    }
+
+    /** Returns the drill with this many power losses. */
+    public static Drill of(final int rounds) {
+        return new Drill(
+                NAME,
+                "all nodes lose unsynced writes during deployments, key changes and calls: the cluster starts by itself, and"
+                        + " no acknowledged change is missing",
+                VolatileDisk::obstacle,
+                ctx -> new PowerLossDrill(ctx).run(rounds));
+    }
+
+    private void run(final int rounds) {
+        ctx.createFunction(
+                Harness.synthetic(Deployer.TENANT, CALLED, Duration.ofSeconds(1), 10, 100));
+        ctx.operator().setBookings(Deployer.TENANT, CALLED, BookingMode.OFF);
+        ctx.own(
+                () -> {
+                    cluster.stop();
+                    CloseHelper.closeAll(disks);
+                });
+        ctx.killNodes();
+        cluster.nodes()
+                .forEach(node -> disks.add(new VolatileDisk(node.directory().resolve("data"))));
+        startAndCheck();
+        for (int round = 1; round <= rounds; round++) {
+            final boolean peersSurvive = round % 2 == 0;
+            ctx.step(
+                    "round %d: %s lose power",
+                    round, peersSurvive ? "the nodes" : "nodes, worker and front end");
+            losePowerUnderLoad(round, peersSurvive);
+            startAndCheck();
+        }
+        ctx.check(rounds == 0 || lostPages > 0, "the disks have lost unsynced writes", "none");
+        ctx.measured("rounds", rounds);
+        ctx.measured("functions", functions.size());
+        ctx.measured("withdrawnKeys", withdrawnKeys.size());
+        ctx.measured("calls", calls.get());
+        ctx.measured("lostPages", lostPages);
+        ctx.measured("raisedEpochs", ctx.operator().cellEpoch().raises());
+    }
+
+    private void losePowerUnderLoad(final int round, final boolean peersSurvive) {
+        hasPower = true;
+        final int functionsBefore = functions.size();
+        final int keysBefore = withdrawnKeys.size();
+        final List<Thread> users =
+                List.of(
+                        new Thread(() -> deploy(round)),
+                        new Thread(() -> changeKeys(round)),
+                        new Thread(this::callSteadily));
+        users.forEach(Thread::start);
+        try {
+            ctx.await(
+                    "changes to be acknowledged",
+                    () -> functions.size() > functionsBefore && withdrawnKeys.size() > keysBefore);
+            if (random.nextInt(3) == 0) {
+                NodeOperations.requestSnapshot(cluster.node(ctx.leader().node()).aeronDirectory());
+            }
+            ctx.pass(Duration.ofMillis(random.nextInt(400)));
+            final List<LocalProcess> victims =
+                    peersSurvive ? cluster.nodes() : cluster.processes().toList();
+            victims.forEach(LocalProcess::keepDown);
+            victims.forEach(victim -> victim.signal(Signal.KILL));
+            ctx.await(
+                    "the processes to end",
+                    () -> victims.stream().noneMatch(LocalProcess::isRunning));
+            hasPower = false;
+            for (final VolatileDisk disk : disks) {
+                lostPages += disk.losePower(random, random.nextInt(3) * 0.35);
+            }
+        } catch (final IOException failure) {
+            throw new CheckFailed("the disks cannot be replaced: " + failure.getMessage(), failure);
+        } finally {
+            hasPower = false;
+        }
+        cluster.startNodes();
+        ctx.await("the callers to give up", () -> users.stream().noneMatch(Thread::isAlive));
+    }
+
+    private void deploy(final int round) {
+        for (int i = 0; hasPower; i++) {
+            final String name = "f-" + round + "-" + i;
+            try {
+                Deployer.deploy(cluster.frontEnds().url(0), name);
+                functions.add(name);
+            } catch (final IOException ignored) {
+                // Nothing is promised for a change that was not acknowledged.
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHANGE_PAUSE_MS));
+        }
+    }
+
+    private void changeKeys(final int round) {
+        try (AdminSession session = AdminSession.connect(cluster.ingress(), RESPONSE_LIMIT)) {
+            for (int i = 0; i < KEYS_A_ROUND && hasPower; i++) {
+                final String name = "key-" + round + "-" + i;
+                session.changeKeys(
+                        KeyOrder.add(
+                                Grant.of(name, Identity.generate().publicKey(), KeyRole.OPERATOR)));
+                session.changeKeys(KeyOrder.withdraw(name, false));
+                withdrawnKeys.add(name);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHANGE_PAUSE_MS));
+            }
+        } catch (final CheckFailed ignored) {
+            // The power has failed.
+        }
+    }
+
+    private void callSteadily() {
+        try (HttpCaller caller = newCaller()) {
+            while (hasPower) {
+                caller.call();
+                calls.incrementAndGet();
+            }
+        } catch (final CheckFailed ignored) {
+            // The power has failed.
+        }
+    }
+
+    private HttpCaller newCaller() {
+        return new HttpCaller(
+                URI.create(
+                        cluster.frontEnds().url(0)
+                                + "/2015-03-31/functions/"
+                                + CALLED
+                                + "/invocations"));
+    }
+
+    private void startAndCheck() {
+        cluster.startNodes();
+        ctx.awaitHealthy();
+        // A raise of the epoch holds workers and front ends back for some seconds.
+        cluster.frontEnds().start();
+        cluster.startWorkers();
+        final AdminSession operator = ctx.newOperator();
+        final List<String> lost = new ArrayList<>(functions);
+        operator.listFunctions().forEach(function -> lost.remove(function.settings().name()));
+        ctx.check(lost.isEmpty(), "every acknowledged function is there", lost + " are missing");
+        final List<String> revived = new ArrayList<>(withdrawnKeys);
+        operator.listKeys().list().grants().stream()
+                .filter(Grant::isWithdrawn)
+                .forEach(key -> revived.remove(key.name()));
+        ctx.check(revived.isEmpty(), "every withdrawn key stays withdrawn", revived + " are not");
+        ctx.await("a call to run", this::runsCall);
+        ctx.await(
+                "every node to have all code",
+                () ->
+                        cluster.nodes().stream()
+                                .allMatch(node -> node.counter("berth-missing-code") == 0));
+        ctx.check(ctx.haveOneState(), "all nodes have one state", cluster.views());
+    }
+
+    private boolean runsCall() {
+
+        try (HttpCaller caller = newCaller()) {
+            caller.call();
+            return !ctx.operator().cellEpoch().isProvenBack();
+        } catch (final CheckFailed notYet) {
+            return false;
+        }
+    }
+}
