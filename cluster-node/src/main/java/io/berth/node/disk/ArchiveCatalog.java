@@ -51,6 +51,11 @@ public final class ArchiveCatalog {
         return catalog;
     }
 
+    /** Returns where a recording ends, or -1 if it has not been stopped. */
+    public static long stopPosition(final Path archiveDir, final long id) throws IOException {
+        return read(archiveDir).require(id).stop();
+    }
+
     private void parse() throws DamageException {
         require(buffer.capacity() >= HEADER, "it has no header");
         final CatalogHeaderDecoder header =

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.archive.ArchiveMarkFile;
 import io.aeron.archive.codecs.CatalogHeaderEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
+import io.aeron.archive.codecs.RecordingState;
 import io.aeron.cluster.RecordingLog;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.node.LogEnd;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class HostResizeTest {
+    private static final int SEGMENT = 64 << 10;
     private static final LogEnd GREATEST = new LogEnd(4, 640);
 
     @TempDir private Path dir;
@@ -167,13 +171,28 @@ class HostResizeTest {
         }
         final UnsafeBuffer catalog = new UnsafeBuffer(new byte[1_024]);
         final int header = CatalogHeaderEncoder.BLOCK_LENGTH;
-        new CatalogHeaderEncoder().wrap(catalog, 0).length(header).alignment(64);
-        new RecordingDescriptorHeaderEncoder().wrap(catalog, header).length(224);
+        new CatalogHeaderEncoder()
+                .wrap(catalog, 0)
+                .version(ArchiveMarkFile.SEMANTIC_VERSION)
+                .length(header)
+                .alignment(64);
+        new RecordingDescriptorHeaderEncoder()
+                .wrap(catalog, header)
+                .length(224)
+                .state(RecordingState.VALID);
         new RecordingDescriptorEncoder()
                 .wrap(catalog, header + RecordingDescriptorHeaderEncoder.BLOCK_LENGTH)
                 .recordingId(0)
+                .termBufferLength(SEGMENT)
+                .segmentFileLength(SEGMENT)
                 .stopPosition(end.position());
         Files.write(data(node).resolve("archive/archive.catalog"), catalog.byteArray());
+        final DataHeaderFlyweight frame =
+                new DataHeaderFlyweight(new UnsafeBuffer(new byte[SEGMENT]));
+        frame.headerType(DataHeaderFlyweight.HDR_TYPE_DATA)
+                .flags(DataHeaderFlyweight.BEGIN_AND_END_FLAGS)
+                .frameLength((int) Math.max(0, end.position()));
+        Files.write(data(node).resolve("archive/0-0.rec"), frame.byteArray());
     }
 
     private Path data(final int node) {
