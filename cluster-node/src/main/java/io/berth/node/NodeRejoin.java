@@ -41,8 +41,11 @@ final class NodeRejoin implements AutoCloseable {
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
     private static final int MOST_RECORDINGS = 1_000;
 
-    /** There while an archive holds nothing but what a fetch has brought so far. */
-    private static final String FETCHING = "fetching";
+    /**
+     * Marks an archive that holds only part of a fetch. It lies inside, so that a restore removes
+     * it.
+     */
+    private static final String FETCHING = "archive/fetching";
 
     /** Data that was too old to go on from, kept until better is there. */
     private static final String OUTDATED = "outdated";
@@ -124,9 +127,8 @@ final class NodeRejoin implements AutoCloseable {
             final Path fetching = nodeDir.resolve(FETCHING);
             if (Files.exists(fetching)) {
                 log.accept("a fetch of the log was cut off: it begins anew");
+                DurableFiles.delete(recordingLog(nodeDir.resolve("cluster")));
                 IoUtil.delete(nodeDir.resolve("archive").toFile(), false);
-                Files.deleteIfExists(recordingLog(nodeDir.resolve("cluster")));
-                DurableFiles.delete(fetching);
             }
             if (!NodeRepair.recover(configuration, log)) {
                 log.accept(
