@@ -7,7 +7,8 @@ import io.berth.node.EpochFiles;
 import io.berth.node.NodeRepair;
 import io.berth.node.disk.Scrub;
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.ClusterStarter;
+import io.berth.ops.cluster.ClusterBackup;
+import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.cluster.Signal;
@@ -19,9 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 
 /** One file of one node is damaged at a time, under a steady load, and nobody helps the node. */
@@ -29,6 +28,7 @@ public final class CorruptionDrill {
     public static final String NAME = "corruption";
     public static final int CASES = 200;
 
+    private static final String WITH_CODE = "with-code";
     private static final int CASES_BETWEEN_SNAPSHOTS = 4;
 
     private final DrillContext ctx;
@@ -69,7 +69,7 @@ public final class CorruptionDrill {
     private void run(final int cases) throws IOException {
         final DrillLoad booked = ctx.steadyLoad(1);
         final DrillLoad logged = ctx.loggedLoad(ctx.shape());
-        Deployer.deploy(cluster.frontEnds().url(0), "with-code");
+        Deployer.deploy(cluster.frontEnds().url(0), WITH_CODE);
         for (int i = 0; i < cases; i++) {
             if (i % CASES_BETWEEN_SNAPSHOTS == 0) {
                 ctx.takeSnapshot();
@@ -168,11 +168,9 @@ public final class CorruptionDrill {
         final List<LocalProcess> damaged = cluster.nodes().subList(0, majority);
         ctx.awaitQuiet(Harness.LIMIT);
         ctx.killNodes();
-        final Map<Path, byte[]> catalogs = new HashMap<>();
+
         for (int node = 0; node < majority; node++) {
-            final Path catalog = data(node).resolve("archive").resolve("archive.catalog");
-            catalogs.put(data(node), Files.readAllBytes(catalog));
-            Files.write(catalog, new byte[0]);
+            Files.write(data(node).resolve("archive").resolve("archive.catalog"), new byte[0]);
         }
         cluster.startNodes();
         ctx.await(
@@ -188,18 +186,23 @@ public final class CorruptionDrill {
                 "with a majority damaged no node leads",
                 cluster.views());
         ctx.killNodes();
-        // The drill ends with the usual checks, which also show that the data was kept.
-        for (final Map.Entry<Path, byte[]> node : catalogs.entrySet()) {
-            final Path data = node.getKey();
-            for (final String part : List.of("cluster", "archive")) {
-                FileTrees.delete(data.resolve(part));
-                Files.move(data.resolve(NodeRepair.SET_ASIDE).resolve(part), data.resolve(part));
-            }
-            Files.write(data.resolve("archive").resolve("archive.catalog"), node.getValue());
-            Files.delete(data.resolve(NodeRepair.MARKER));
-        }
-        new ClusterStarter(cluster, line -> {}).start();
-        ctx.newOperator();
+        followRemedy();
+    }
+
+    /** Backs up the sound node and restores that backup, as the nodes advise. */
+    private void followRemedy() {
+        final Path backup = cluster.directory().resolve("sound-node");
+        ctx.own(() -> FileTrees.delete(backup));
+        new ClusterBackup(cluster, ctx::step).take(backup);
+        final ClusterRestore restore = new ClusterRestore(cluster, ctx::step);
+        restore.raise(restore.replace(backup), Duration.ZERO);
+        ctx.check(
+                ctx.newOperator().findFunction(Deployer.TENANT, WITH_CODE) != null,
+                "the remedy keeps the functions",
+                "one is missing");
+        final DrillLoad load = ctx.steadyLoad(1);
+        load.stop();
+        ctx.checkRan(load, load.sent(), "calls run after the remedy");
     }
 
     private long lastRepair(final int node) {

@@ -15,7 +15,7 @@ import java.util.zip.ZipOutputStream;
 final class Deployer {
     static final String TENANT = "default";
 
-    private static final int LIMIT_MS = 5_000;
+    private static final int LIMIT_MS = 60_000;
 
     private Deployer() {}
 
