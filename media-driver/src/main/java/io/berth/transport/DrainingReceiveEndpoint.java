@@ -31,6 +31,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     private final ArrivalListener listener;
     private final Predicate<InetAddress> sources;
     private final AtomicCounter bytesReceived;
+    private final AtomicCounter invalidPackets;
     private WatchedSocket socket;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
@@ -53,6 +54,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         this.waiter = waiter;
         this.sources = sources;
         listener = waiter == null ? null : waiter.listener();
+        invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         bytesReceived = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
     }
 
@@ -102,6 +104,18 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             socket.isReadable = source != null;
         }
         return source;
+    }
+
+    @Override
+    public boolean isValidFrame(final UnsafeBuffer buffer, final int length) {
+        if (!super.isValidFrame(buffer, length)) {
+            return false;
+        }
+        final boolean isWellFormed = DatagramCheck.isWellFormed(buffer, length);
+        if (!isWellFormed) {
+            invalidPackets.increment();
+        }
+        return isWellFormed;
     }
 
     @Override
