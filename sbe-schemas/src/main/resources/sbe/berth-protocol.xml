@@ -793,6 +793,10 @@
     <data name="key" id="5" type="varString" description="the public key as text"/>
     <data name="tenants" id="6" type="varString" description="of a caller or an owner, a line feed between two"/>
   </sbe:message>
+  <sbe:message name="OnBehalfOf" id="159" sinceVersion="3" description="Names, for the audit log, who is behind the next change of this session; it has no response">
+    <field name="correlationId" id="1" type="uint64" description="of that change"/>
+    <data name="accessKey" id="2" type="varString" description="id of the access key, at most 128 characters"/>
+  </sbe:message>
   <sbe:message name="KeysChanged" id="151" sinceVersion="2" description="Answers ChangeKeys">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
     <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>

@@ -51,6 +51,7 @@ import io.berth.wire.NameText;
 import io.berth.wire.RecordFields;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * What an operator asks of a cell. Blocking, for one thread at a time. Every question is repeated
@@ -68,6 +69,8 @@ public final class AdminClient implements AutoCloseable {
     private static final int MAX_ZONE = 63;
     private static final AdminReply UNSUPPORTED =
             new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
+
+    private static final int AUDIT_LEVEL = 3;
 
     private final AdminQuestions questions;
 
@@ -480,6 +483,25 @@ public final class AdminClient implements AutoCloseable {
     /** Published versions and aliases. */
     public AdminVersions versions() {
         return new AdminVersions(this, questions);
+    }
+
+    /**
+     * Makes changes whose entries in the audit log name an access key beside this client's own key.
+     * Below feature level 3 there is no audit log, and the changes are just made.
+     *
+     * @param accessKeyId who has asked for the changes; empty for nobody.
+     */
+    public <T> T onBehalfOf(final String accessKeyId, final Supplier<T> changes) {
+        if (!accessKeyId.isEmpty()
+                && (questions.answers.featureLevel >= AUDIT_LEVEL
+                        || featureLevel() >= AUDIT_LEVEL)) {
+            questions.onBehalfOf(accessKeyId);
+        }
+        try {
+            return changes.get();
+        } finally {
+            questions.onBehalfOf("");
+        }
     }
 
     /** Who may do what. */

@@ -6,7 +6,9 @@ import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.ClusterLinkHandler;
 import io.berth.client.transport.KeyFinder;
 import io.berth.client.transport.Login;
+import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.OnBehalfOfEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.transport.WaitingIdleStrategy;
 import java.nio.ByteOrder;
@@ -14,6 +16,7 @@ import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
@@ -26,6 +29,7 @@ final class AdminLink implements AutoCloseable {
     private static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long LONGEST_RESEND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SETTLED_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int LONGEST_ACCESS_KEY = 128;
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final SystemNanoClock clock = SystemNanoClock.INSTANCE;
@@ -41,6 +45,8 @@ final class AdminLink implements AutoCloseable {
     private Object answer;
     private boolean resend;
     private String refusal;
+    private final ExpandableArrayBuffer preface = new ExpandableArrayBuffer();
+    private String accessKey = "";
 
     AdminLink(
             final String ingressEndpoints,
@@ -110,7 +116,9 @@ final class AdminLink implements AutoCloseable {
             lastPollNs = nowNs;
             int work = link.poll(nowNs);
             if (answer == null && link.isConnected()) {
-                if ((resend || nowNs - sendAtNs >= 0) && link.offer(question, 0, length)) {
+                if ((resend || nowNs - sendAtNs >= 0)
+                        && offerAccessKey()
+                        && link.offer(question, 0, length)) {
                     resend = false;
                     copiesSent++;
                     sendAtNs = nowNs + delayNs;
@@ -149,6 +157,24 @@ final class AdminLink implements AutoCloseable {
             link.poll(nowNs);
             driver.wakeDriver();
         }
+    }
+
+    /** Names the access key behind the questions from now on; empty for none. */
+    void onBehalfOf(final String accessKeyId) {
+        accessKey = accessKeyId.substring(0, Math.min(accessKeyId.length(), LONGEST_ACCESS_KEY));
+    }
+
+    /** Each copy of a question needs it, because a retry may go over a new session. */
+    private boolean offerAccessKey() {
+        if (accessKey.isEmpty() || wanted != AdminResultDecoder.TEMPLATE_ID) {
+            return true;
+        }
+        final OnBehalfOfEncoder message =
+                new OnBehalfOfEncoder()
+                        .wrapAndApplyHeader(preface, 0, new MessageHeaderEncoder())
+                        .correlationId(correlationId)
+                        .accessKey(accessKey);
+        return link.offer(preface, 0, message.limit());
     }
 
     private long longestWaitNs() {

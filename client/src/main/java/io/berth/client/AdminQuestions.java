@@ -71,6 +71,10 @@ final class AdminQuestions implements AutoCloseable {
         return link.ask(what, buffer, length, timeoutNs, templateId);
     }
 
+    void onBehalfOf(final String accessKeyId) {
+        link.onBehalfOf(accessKeyId);
+    }
+
     /** Whether the last answer may be that to a repeat of its question. */
     boolean wasRepeated() {
         return link.copiesSent() > 1;

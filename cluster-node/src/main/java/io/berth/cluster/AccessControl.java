@@ -13,6 +13,7 @@ import io.berth.schemas.protocol.KeysChangedEncoder;
 import io.berth.schemas.protocol.ListKeysDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.OnBehalfOfDecoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
@@ -40,6 +41,7 @@ final class AccessControl {
     private final Long2ObjectHashMap<SessionRights> sessions = new Long2ObjectHashMap<>();
     private final StructureCheck structure = StructureCheck.protocol();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final AuditRecorder audit;
     private long notAllowed;
 
     AccessControl(
@@ -54,6 +56,8 @@ final class AccessControl {
         agreed = new AgreedKeys(view, heart, publisher);
         certifier.prefer(agreed);
         publisher.beforeAnswer(this::hideOthers);
+        audit = new AuditRecorder(view.audit());
+        publisher.onEveryNode(audit::onResponse);
     }
 
     /** A session that the log opens. That of a node enrols its key. */
@@ -82,6 +86,7 @@ final class AccessControl {
         sessions.remove(sessionId);
         view.onSessionClose(sessionId);
         agreed.onSessionClose(sessionId);
+        audit.onSessionClose(sessionId);
     }
 
     /** Of any session: one that is not open has no key. */
@@ -102,14 +107,24 @@ final class AccessControl {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        audit.onNextMessage();
         if (length < MessageHeaderDecoder.ENCODED_LENGTH || !knowsKeys()) {
             return true;
         }
         final int templateId = header.wrap(buffer, offset).templateId();
         final SessionRights rights = rightsOf(sessionId);
+        if (Changes.isChange(templateId) && keepsAudit()) {
+            audit.onAttempt(timestampNs, sessionId, rights, buffer, offset, length);
+        }
         if (rights.isShut()) {
             // It came in as its key ended, or the leader changed before it was closed.
             publisher.closeSession(sessionId);
+        } else if (is(OnBehalfOfDecoder.TEMPLATE_ID, length) && keepsAudit()) {
+            if (sessions.containsKey(sessionId)) {
+                audit.onBehalfOf(
+                        sessionId,
+                        new OnBehalfOfDecoder().wrapAndApplyHeader(buffer, offset, header));
+            }
         } else if (!rights.mayDoEverything()
                 && !permissions.wrap(buffer, offset, length).allows(rights.grant())) {
             refuse(sessionId);
@@ -135,6 +150,10 @@ final class AccessControl {
     /** Released nodes would let everything pass, and could not load the snapshots. */
     private boolean knowsKeys() {
         return heart.featureLevel() > FeatureLevel.FIRST;
+    }
+
+    private boolean keepsAudit() {
+        return heart.featureLevel() >= AuditLog.LEVEL;
     }
 
     private boolean is(final int templateId, final int length) {
@@ -189,6 +208,10 @@ final class AccessControl {
                     removesNode(sessionId, order)
                             ? view.list().forgetNode(order.name())
                             : order.applyTo(view.list());
+            if (changed.isRequired() != view.list().isRequired()
+                    || !changed.grants().equals(view.list().grants())) {
+                audit.onMade(0);
+            }
             answer(sessionId, message.correlationId(), "");
             return changed;
         } catch (final IllegalArgumentException refused) {
@@ -241,12 +264,15 @@ final class AccessControl {
         return expelled;
     }
 
-    /** Puts the keys, if there are any, before the records of the state machine. */
+    /**
+     * Puts the keys and the audit log, if there are any, before the records of the state machine.
+     */
     void save(final SnapshotSink sink) {
         if (!view.list().grants().isEmpty()) {
             KeyPages.of(view.list())
                     .forEach(page -> sink.onRecord(new UnsafeBuffer(page), 0, page.length));
         }
+        audit.save(sink);
     }
 
     /**
@@ -256,7 +282,7 @@ final class AccessControl {
         header.wrap(buffer, offset);
         if (length < MessageHeaderDecoder.ENCODED_LENGTH
                 || !is(KeyPageDecoder.TEMPLATE_ID, length)) {
-            return false;
+            return AuditRecords.read(buffer, offset, length, audit);
         }
         view.list(KeyPages.append(view.list(), KeyPages.decoder(buffer, offset)));
         return true;

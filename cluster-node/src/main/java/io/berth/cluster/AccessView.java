@@ -16,6 +16,7 @@ public final class AccessView {
 
     private final Supplier<Identity> identity;
     private final Map<Long, byte[]> ticketHashes = new ConcurrentHashMap<>();
+    private final AuditLog audit = new AuditLog(AuditLog.CAPACITY);
     private volatile AccessList list = AccessList.OPEN;
     private volatile boolean isInitialised;
     private volatile boolean hasAgreed;
@@ -35,6 +36,11 @@ public final class AccessView {
     /** The service does so when the log says it. */
     public void list(final AccessList inForce) {
         list = inForce;
+    }
+
+    /** Returns who changed what, as far as the log has been applied. */
+    public AuditLog audit() {
+        return audit;
     }
 
     /** Whether the cell has its settings. */

@@ -64,6 +64,7 @@ public final class EgressPublisher implements PlacementOutput {
 
     private Consumer<EgressMessage> beforeAnswer = answer -> {};
     private HeldResponses held = new HeldResponses(new Durability());
+    private Consumer<OperatorMessage> observer = response -> {};
     private long term;
 
     EgressPublisher(
@@ -193,6 +194,8 @@ public final class EgressPublisher implements PlacementOutput {
     public void send(final EgressMessage message) {
         if (message instanceof Placed placed) {
             problems.onPlaced(placed.functionId);
+        } else if (message instanceof OperatorMessage response) {
+            observer.accept(response);
         }
         if (hasPeer(message.sessionId)) {
             if (message instanceof OperatorMessage) {
@@ -289,6 +292,11 @@ public final class EgressPublisher implements PlacementOutput {
                     .keptLogBytes(policy.keptLogBytes());
             send(sessionId, MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength());
         }
+    }
+
+    /** Sets who sees each response to an operator's message, also on nodes that do not send it. */
+    void onEveryNode(final Consumer<OperatorMessage> responses) {
+        observer = responses;
     }
 
     /** Who sees each answer to a question first, and may take something out of it. */

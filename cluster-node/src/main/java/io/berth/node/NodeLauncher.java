@@ -1,5 +1,6 @@
 package io.berth.node;
 
+import io.berth.cluster.AuditPage;
 import io.berth.cluster.Failures;
 import io.berth.config.ProcessLog;
 import io.berth.logs.LogQuery;
@@ -188,6 +189,7 @@ public final class NodeLauncher {
             control.route(Look.PATH, new AttemptRoute(context.window(), control::isSettled));
             context.integrity().serve(control);
 
+            control.route(AuditPage.PATH, new AuditRoute(context));
             control.admitBy(context.access());
             monitor.watch(context.integrity(), node.codeKeeper());
             monitor.watch(context.window());

@@ -3,6 +3,7 @@ package io.berth.ops;
 import io.berth.client.transport.KeyFinder;
 import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
+import io.berth.ops.command.AuditCommand;
 import io.berth.ops.command.ClusterCommand;
 import io.berth.ops.command.DoctorCommand;
 import io.berth.ops.command.DurationConverter;
@@ -63,6 +64,7 @@ import picocli.CommandLine.ParameterException;
     InvocationsCommand.class,
     InvokeCommand.class,
     LogsCommand.class,
+    AuditCommand.class,
     ExplainCommand.class,
     TopCommand.class,
     NodeCommand.class,

@@ -8,6 +8,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.front.cell.CellClients;
 import io.berth.front.cell.FunctionName;
+import io.berth.front.http.CurrentRequest;
 import io.berth.front.http.LambdaError;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.NameText;
@@ -116,14 +117,20 @@ final class Catalog {
         final Change change = plan.apply(function);
         final FunctionVersions read =
                 function.versions().withDocument(documents.store(name.tenant(), function.notes()));
-        return cell.ask(admin -> change.make(admin.versions(), read));
+        return audited(admin -> change.make(admin.versions(), read));
     }
 
     void delete(final FunctionName name) {
         if (!versionsOf(name).exists()) {
             throw name.notFound();
         }
-        finish(name, cell.ask(admin -> admin.deleteFunction(name.tenant(), name.name())));
+        finish(name, audited(admin -> admin.deleteFunction(name.tenant(), name.name())));
+    }
+
+    /** Makes a change whose entry in the audit log names the access key of the request. */
+    private AdminReply audited(final Function<AdminClient, AdminReply> change) {
+        final String accessKeyId = CurrentRequest.accessKeyId();
+        return cell.ask(admin -> admin.onBehalfOf(accessKeyId, () -> change.apply(admin)));
     }
 
     static LambdaError inProgress(final FunctionName name) {

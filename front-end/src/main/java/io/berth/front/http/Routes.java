@@ -80,7 +80,7 @@ public final class Routes {
                 path,
                 request ->
                         CompletableFuture.supplyAsync(
-                                () -> handler.handle(request),
+                                () -> CurrentRequest.handle(request, handler),
                                 threads.apply(request.chargedTenant())));
     }
 

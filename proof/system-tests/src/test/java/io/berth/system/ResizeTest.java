@@ -38,6 +38,7 @@ class ResizeTest {
             new ClusterStarter(first, line -> {})
                     .start(cell -> new LocalKeys(first).setUp(cell, true));
             berth("functions create before");
+            berth("cluster snapshot");
 
             berth("cluster resize --nodes 3");
             berth("functions create between");
@@ -48,6 +49,12 @@ class ResizeTest {
             final String functions = berth("functions list");
             assertTrue(functions.contains("before") && functions.contains("between"), functions);
             assertTrue(Await.until(LIMIT, () -> !berth("keys list").matches("(?s).*node#[12].*")));
+
+            final String audit = berth("audit --tenant default --since 1h");
+            assertTrue(
+                    audit.matches("(?s).*operator +- +default +deploy-function +before.*between.*"),
+                    audit);
+            assertFalse(audit.contains("add-key"), audit);
 
             removed.start();
             final boolean hasEnded = removed.awaitExit(LIMIT);

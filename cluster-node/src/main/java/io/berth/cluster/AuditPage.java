@@ -1,0 +1,18 @@
+package io.berth.cluster;
+
+import java.util.List;
+
+/**
+ * The newest entries of the audit log that match a query.
+ *
+ * @param entries in descending order of their numbers.
+ * @param hasMore whether older entries match as well.
+ * @param hasDropped whether entries that might have matched were dropped to make room.
+ */
+public record AuditPage(List<AuditEntry> entries, boolean hasMore, boolean hasDropped) {
+    /** Where the leader's control service answers with a page. */
+    public static final String PATH = "/audit";
+
+    /** The most entries on one page. */
+    public static final int MOST_ENTRIES = 1_000;
+}

@@ -1,0 +1,155 @@
+package io.berth.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.placement.OperatorMessages.AdminResult;
+import io.berth.placement.OperatorMessages.CellEpochReply;
+import io.berth.placement.OperatorMessages.OperatorMessage;
+import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.OnBehalfOfDecoder;
+import io.berth.schemas.protocol.RejectReason;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Adds a change to the {@link AuditLog} when its response says that it was made. Every node
+ * computes that response, although only the leader sends it. Runs on the service's thread.
+ */
+final class AuditRecorder implements AuditRecords.Reader {
+    private static final int LONGEST_ACCESS_KEY = 128;
+
+    private final AuditLog log;
+    private final Map<Long, Actor> actors = new TreeMap<>();
+    private Attempt attempt;
+
+    /** The access key behind the change with this correlation id. */
+    private record Actor(long correlationId, String accessKey) {}
+
+    /** The change in the log entry that is being applied. */
+    private record Attempt(long timestampNs, long sessionId, SessionRights rights, byte[] message) {
+        long correlationId() {
+            return new UnsafeBuffer(message)
+                    .getLong(MessageHeaderDecoder.ENCODED_LENGTH, MessageHeaderDecoder.BYTE_ORDER);
+        }
+    }
+
+    AuditRecorder(final AuditLog log) {
+        this.log = log;
+    }
+
+    /** Notes a change before it is applied. */
+    void onAttempt(
+            final long timestampNs,
+            final long sessionId,
+            final SessionRights rights,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (length >= MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES) {
+            final byte[] message = new byte[length];
+            buffer.getBytes(offset, message);
+            attempt = new Attempt(timestampNs, sessionId, rights, message);
+        }
+    }
+
+    /** Forgets a change that got no response, so that a later one cannot be taken for it. */
+    void onNextMessage() {
+        attempt = null;
+    }
+
+    void onResponse(final OperatorMessage response) {
+        if (attempt == null
+                || response.sessionId != attempt.sessionId()
+                || response.correlationId != attempt.correlationId()) {
+            return;
+        }
+        if (response instanceof AdminResult result && result.reason == RejectReason.NONE) {
+            onMade(result.version);
+        } else if (response instanceof CellEpochReply reply && reply.reason == RejectReason.NONE) {
+            onMade(0);
+        }
+    }
+
+    /**
+     * Records the change that was noted last.
+     *
+     * @param version the version that the response names, or 0.
+     */
+    void onMade(final int version) {
+        if (attempt == null) {
+            return;
+        }
+        final SessionRights rights = attempt.rights();
+        final String publicKey = rights.key() == null ? "" : rights.key().toString();
+        final Actor actor = actors.get(attempt.sessionId());
+        final String accessKey =
+                actor != null && actor.correlationId() == attempt.correlationId()
+                        ? actor.accessKey()
+                        : "";
+        final ChangeDescription change = ChangeDescription.of(attempt.message(), version);
+        log.add(
+                new AuditEntry(
+                        log.nextNumber(),
+                        TimeUnit.NANOSECONDS.toMillis(attempt.timestampNs()),
+                        rights.grant() == null ? "" : rights.grant().name(),
+                        publicKey,
+                        accessKey,
+                        change.tenant(),
+                        change.action(),
+                        change.target(),
+                        change.details()),
+                fingerprint(publicKey + '\n' + accessKey + '\n', attempt.message()));
+        attempt = null;
+    }
+
+    /** Takes a message whose structure is sound. */
+    void onBehalfOf(final long sessionId, final OnBehalfOfDecoder message) {
+        final long correlationId = message.correlationId();
+        final String accessKey = message.accessKey();
+        onActor(
+                sessionId,
+                correlationId,
+                accessKey.length() <= LONGEST_ACCESS_KEY ? accessKey : "(too long)");
+    }
+
+    void onSessionClose(final long sessionId) {
+        actors.remove(sessionId);
+    }
+
+    /** A snapshot may fall between an OnBehalfOf and its change, so it holds the actors too. */
+    void save(final SnapshotSink sink) {
+        log.save(sink);
+        actors.forEach(
+                (sessionId, actor) ->
+                        AuditRecords.writeActor(
+                                sessionId, actor.correlationId(), actor.accessKey(), sink));
+    }
+
+    @Override
+    public void onEntry(final AuditLog.Kept kept) {
+        log.keep(kept);
+    }
+
+    @Override
+    public void onActor(final long sessionId, final long correlationId, final String accessKey) {
+        actors.put(sessionId, new Actor(correlationId, accessKey));
+    }
+
+    /** The hash is cryptographic, so that a sender cannot disguise a change as a retry. */
+    private static long fingerprint(final String sender, final byte[] message) {
+        try {
+            final MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+            sha256.update(sender.getBytes(UTF_8));
+            return ByteBuffer.wrap(sha256.digest(message)).getLong();
+        } catch (final NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package io.berth.front.http;
+
+/** Tells code that runs below a blocking handler whose request it serves. */
+public final class CurrentRequest {
+    private static final ThreadLocal<Request> CURRENT = new ThreadLocal<>();
+
+    private CurrentRequest() {}
+
+    static Response handle(final Request request, final Routes.BlockingHandler handler) {
+        CURRENT.set(request);
+        try {
+            return handler.handle(request);
+        } finally {
+            CURRENT.remove();
+        }
+    }
+
+    /** Returns the id of the request's access key; empty without a key or a request. */
+    public static String accessKeyId() {
+        final Request request = CURRENT.get();
+        return request == null ? "" : request.caller().accessKeyId();
+    }
+}
