@@ -13,10 +13,12 @@ import io.berth.proof.disk.CorruptionDrill;
 import io.berth.proof.disk.PowerLossDrill;
 import io.berth.proof.drill.ClientDrills;
 import io.berth.proof.drill.Drills;
+import io.berth.proof.drill.FleetDrill;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillReport;
 import io.berth.proof.harness.DrillRunner;
 import io.berth.proof.harness.DrillSettings;
+import io.berth.proof.harness.SyntheticFleet;
 import io.berth.proof.process.ProcessFunctions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +82,12 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     private List<Integer> sessions = ClientDrills.SESSIONS;
 
     @Option(
+            names = "--fleet",
+            paramLabel = "N",
+            description = "Number of workers of the drill 'fleet', 1 to 240 (default: 240).")
+    private int fleet = SyntheticFleet.MOST_WORKERS;
+
+    @Option(
             names = "--rounds",
             paramLabel = "N",
             description =
@@ -126,6 +134,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             return;
         }
         Checks.range("--rate", rate, 10, 10_000);
+        Checks.range("--fleet", fleet, 1, SyntheticFleet.MOST_WORKERS);
         Checks.range("--per-sandbox", perSandbox, 1, AdminClient.MAX_PER_SANDBOX);
         Checks.range("--rounds", roundsOr(0), 0, 1_000);
         Checks.check(
@@ -153,6 +162,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     private Drill withOptions(final Drill drill) {
         return switch (drill.name()) {
             case "sessions" -> ClientDrills.sessions(sessions);
+            case FleetDrill.NAME -> FleetDrill.of(fleet);
             case PowerLossDrill.NAME -> PowerLossDrill.of(roundsOr(PowerLossDrill.ROUNDS));
             case CorruptionDrill.NAME -> CorruptionDrill.of(roundsOr(CorruptionDrill.CASES));
             default -> drill;

@@ -5,6 +5,7 @@ import io.berth.ops.cluster.Signal;
 import io.berth.proof.disk.CorruptionDrill;
 import io.berth.proof.disk.PowerLossDrill;
 import io.berth.proof.harness.Drill;
+import io.berth.proof.harness.SyntheticFleet;
 import io.berth.proof.overload.NeighbourDrills;
 import io.berth.proof.overload.OverloadDrill;
 import io.berth.proof.partition.PartitionDrill;
@@ -37,6 +38,7 @@ public final class Drills {
                     WorkerDrills.zoneLoss(),
                     ClientDrills.kill(TEN_S, TEN_S),
                     ClientDrills.sessions(ClientDrills.SESSIONS),
+                    FleetDrill.of(SyntheticFleet.MOST_WORKERS),
                     RestoreDrill.of(true),
                     PowerLossDrill.of(PowerLossDrill.ROUNDS),
                     CorruptionDrill.of(CorruptionDrill.CASES),

@@ -1,0 +1,179 @@
+package io.berth.proof.drill;
+
+import io.berth.client.WorkerInfo;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.cluster.NodeView;
+import io.berth.ops.cluster.Signal;
+import io.berth.proof.front.HttpCaller;
+import io.berth.proof.harness.Drill;
+import io.berth.proof.harness.DrillContext;
+import io.berth.proof.harness.DrillLoad;
+import io.berth.proof.harness.Harness;
+import io.berth.proof.harness.SyntheticFleet;
+import io.berth.schemas.protocol.WorkerState;
+import java.net.URI;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Kills the leader of a cluster whose sessions are nearly all taken by workers. */
+public final class FleetDrill {
+    /** The name of the drill. */
+    public static final String NAME = "fleet";
+
+    private static final String FUNCTION = "web";
+    private static final int FRONT_ENDS = 2;
+    private static final int HTTP_CALLS = 50;
+    private static final long GAP_WINDOW_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long LOOK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private FleetDrill() {}
+
+    /** Returns the drill with this many workers, at most {@link SyntheticFleet#MOST_WORKERS}. */
+    public static Drill of(final int workers) {
+        return new Drill(
+                NAME,
+                "SIGKILL of the leader with "
+                        + workers
+                        + " synthetic workers and two front ends: no call fails, no worker or sandbox is lost",
+                ctx -> run(ctx, workers));
+    }
+
+    private static void run(final DrillContext ctx, final int workers) {
+        final LocalCluster cluster =
+                ctx.start(ctx.newCluster().workers(0).frontEnds(FRONT_ENDS).records(false));
+        final LocalProcess fleet = SyntheticFleet.start(cluster, workers);
+        final Set<Long> before = awaitActive(ctx, fleet, workers);
+        ctx.step("%d workers are registered", workers);
+        ctx.createFunction(Harness.provisioned("default", FUNCTION, workers));
+        ctx.await(
+                "a sandbox for each worker",
+                () -> ctx.operator().status().sandboxesIdle() >= workers);
+        final List<HttpLoad> callers =
+                IntStream.range(0, FRONT_ENDS)
+                        .mapToObj(i -> ctx.own(new HttpLoad(cluster.frontEnds().url(i))))
+                        .toList();
+        final DrillLoad load = ctx.loggedLoad(ctx.shape());
+        load.awaitMoreEnds(3 * ctx.settings().ratePerSecond());
+        awaitMoreCalls(ctx, callers);
+        ctx.awaitHealthy();
+
+        final NodeView leader = ctx.leader();
+        callers.forEach(caller -> caller.longestNs.set(0));
+        final long strikeNs = ctx.strike(Signal.KILL, cluster.node(leader.node()));
+        ctx.step("SIGKILL to node %d, the leader", leader.node());
+        ctx.step("node %d leads", ctx.awaitLeaderAfter(leader.term()));
+        ctx.measured("electionMs", Harness.msSince(strikeNs));
+        awaitActive(ctx, fleet, workers);
+        ctx.measured("workersBackMs", Harness.msSince(strikeNs));
+        load.awaitMoreEnds(2 * ctx.settings().ratePerSecond());
+        awaitMoreCalls(ctx, callers);
+        ctx.measured("gapMs", load.longestGapMs(strikeNs, strikeNs + GAP_WINDOW_NS));
+        ctx.measured(
+                "longestHttpCallMs",
+                TimeUnit.NANOSECONDS.toMillis(
+                        callers.stream()
+                                .mapToLong(caller -> caller.longestNs.get())
+                                .max()
+                                .orElse(0)));
+        ctx.measured("elections", ctx.leader().term() - leader.term());
+
+        ctx.startAgain(leader.node());
+        callers.forEach(HttpLoad::close);
+        ctx.checkAllRan(load);
+        for (final HttpLoad caller : callers) {
+            ctx.check(
+                    caller.failures.isEmpty(),
+                    "every call over HTTP succeeds",
+                    caller.failures.peek());
+        }
+        ctx.check(
+                awaitActive(ctx, fleet, workers).equals(before),
+                "every worker keeps its id",
+                "some have registered again under another");
+        final long lost = ctx.operator().status().sandboxesLost();
+        ctx.check(lost == 0, "no sandbox is lost", lost + " were");
+    }
+
+    /** Waits until all workers are active, and returns their ids. */
+    private static Set<Long> awaitActive(
+            final DrillContext ctx, final LocalProcess fleet, final int workers) {
+        ctx.await(
+                workers + " workers to be active",
+                () -> {
+                    ctx.cluster().failIfEnded(List.of(fleet));
+                    if (active(ctx).size() == workers) {
+                        return true;
+                    }
+                    // Each look goes through the log that the drill measures.
+                    LockSupport.parkNanos(LOOK_AGAIN_NS);
+                    return false;
+                });
+        return active(ctx);
+    }
+
+    private static Set<Long> active(final DrillContext ctx) {
+        return ctx.operator().listWorkers().stream()
+                .filter(worker -> worker.state() == WorkerState.ACTIVE)
+                .map(WorkerInfo::workerId)
+                .collect(Collectors.toSet());
+    }
+
+    private static void awaitMoreCalls(final DrillContext ctx, final List<HttpLoad> callers) {
+        for (final HttpLoad caller : callers) {
+            final long wanted = caller.ended.get() + HTTP_CALLS;
+            ctx.await("calls over HTTP to end", () -> caller.ended.get() >= wanted);
+        }
+    }
+
+    /** Calls one front end, one call after the other. */
+    private static final class HttpLoad implements AutoCloseable {
+        private static final long PAUSE_MS = 20;
+
+        private final ScheduledExecutorService thread =
+                Executors.newSingleThreadScheduledExecutor();
+        private final AtomicLong ended = new AtomicLong();
+        private final AtomicLong longestNs = new AtomicLong();
+        private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+        private final HttpCaller caller;
+
+        HttpLoad(final String url) {
+            caller =
+                    new HttpCaller(
+                            URI.create(url + "/2015-03-31/functions/" + FUNCTION + "/invocations"));
+            thread.scheduleWithFixedDelay(this::call, 0, PAUSE_MS, TimeUnit.MILLISECONDS);
+        }
+
+        private void call() {
+            final long startNs = System.nanoTime();
+            try {
+                caller.call();
+            } catch (final CheckFailed failure) {
+                failures.add(failure.getMessage());
+            }
+            longestNs.accumulateAndGet(System.nanoTime() - startNs, Math::max);
+            ended.incrementAndGet();
+        }
+
+        @Override
+        public void close() {
+            thread.shutdown();
+            try {
+                thread.awaitTermination(1, TimeUnit.MINUTES);
+            } catch (final InterruptedException ex) {
+                Thread.currentThread().interrupt();
+            }
+            caller.close();
+        }
+    }
+}

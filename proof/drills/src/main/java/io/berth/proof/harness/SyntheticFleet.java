@@ -1,0 +1,159 @@
+package io.berth.proof.harness;
+
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.berth.config.ProcessLog;
+import io.berth.config.ProcessProperties;
+import io.berth.ops.cluster.KeyFiles;
+import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.cluster.LocalProcess;
+import io.berth.transport.DriverSetup;
+import io.berth.transport.FreePorts;
+import io.berth.wire.KeyFile;
+import io.berth.worker.WorkerAgent;
+import io.berth.worker.WorkerContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/**
+ * A process with many workers for synthetic functions. Each is the real worker's agent with a
+ * session and ports of its own; they share one media driver and one thread.
+ */
+public final class SyntheticFleet {
+    /** Each worker takes two ports, and a process has a block of 500. */
+    public static final int MOST_WORKERS = 240;
+
+    private static final String COUNT = "fleet.workers";
+    private static final String KEYS = "berth.keys.file";
+    private static final int ZONES = 3;
+
+    /** A worker's counters and those of its streams take as much room as this many streams. */
+    private static final int STREAMS_PER_WORKER = 32;
+
+    /** Workers of a real fleet do not all start in the same instant either. */
+    private static final long START_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    private final Path home;
+    private final ProcessProperties settings;
+    private final ProcessLog log = new ProcessLog(System.err, "synthetic fleet");
+    private final AtomicLong errors = new AtomicLong();
+    private final FreePorts ports = new FreePorts();
+    private final List<WorkerAgent> workers = new ArrayList<>();
+
+    private SyntheticFleet(final Path file) {
+        home = file.toAbsolutePath().getParent();
+        settings = ProcessProperties.load(file);
+    }
+
+    /** Gives the nodes a key for each of the workers, and starts the process. */
+    public static LocalProcess start(final LocalCluster cluster, final int count) {
+        final Path keys = KeyFiles.nodesFile(cluster.directory().resolve("keys"));
+        KeyFile.add(
+                keys,
+                IntStream.range(0, count).mapToObj(i -> KeyFile.Entry.random(name(i), 1)).toList());
+        final LocalProcess process =
+                cluster.addClient(
+                        "fleet",
+                        SyntheticFleet.class.getName(),
+                        List.of("-Xmx1g", "-XX:+UseSerialGC"),
+                        false,
+                        Map.of(COUNT, Integer.toString(count), KEYS, keys.toString()));
+        cluster.start(process);
+        return process;
+    }
+
+    /** Takes the path of its properties file, and runs until it is killed or a worker halts. */
+    public static void main(final String[] args) throws IOException {
+        new SyntheticFleet(Path.of(args[0])).run();
+        System.exit(1);
+    }
+
+    private void run() throws IOException {
+        final int count = settings.number(COUNT, 1, 1, MOST_WORKERS);
+        final ErrorHandler errorHandler =
+                problem -> {
+                    errors.incrementAndGet();
+                    log.accept("error: " + problem);
+                };
+        try (MediaDriver driver =
+                        MediaDriver.launch(
+                                DriverSetup.withCountersFor(
+                                                DriverSetup.newContext(),
+                                                STREAMS_PER_WORKER * count)
+                                        .aeronDirectoryName(settings.text("berth.aeron.dir"))
+                                        .threadingMode(ThreadingMode.INVOKER)
+                                        .asyncExecutorEnabled(false)
+                                        .publicationTermBufferLength(1 << 20)
+                                        .errorHandler(errorHandler));
+                Aeron aeron =
+                        Aeron.connect(
+                                DriverSetup.newClientContext(driver.aeronDirectoryName())
+                                        .driverAgentInvoker(driver.sharedAgentInvoker())
+                                        .useConductorAgentInvoker(true)
+                                        .errorHandler(errorHandler)
+                                        .subscriberErrorHandler(errorHandler))) {
+            // The driver gets one turn in a round, not one for each worker.
+            final AgentInvoker noDriver = new AgentInvoker(errorHandler, null, new NoWork());
+            final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
+            long nextStartNs = System.nanoTime();
+            while (true) {
+                if (workers.size() < count && System.nanoTime() - nextStartNs >= 0) {
+                    workers.add(
+                            new WorkerAgent(context(workers.size()), noDriver, aeron, errors, log));
+                    nextStartNs = System.nanoTime() + START_INTERVAL_NS;
+                }
+                int work = driver.sharedAgentInvoker().invoke();
+                for (final WorkerAgent worker : workers) {
+                    work += worker.doWork();
+                    if (worker.haltReason() != null) {
+                        log.accept("a worker has halted: " + worker.haltReason());
+                        return;
+                    }
+                }
+                idle.idle(work);
+            }
+        }
+    }
+
+    private WorkerContext context(final int worker) throws IOException {
+        final Path file = home.resolve(name(worker) + ".properties");
+        Files.write(
+                file,
+                List.of(
+                        "berth.worker.name=" + name(worker),
+                        "berth.worker.endpoint=127.0.0.1:" + ports.nextPair(),
+                        "berth.worker.zone=" + worker % ZONES,
+                        "berth.cluster.ingress=" + settings.text("berth.cluster.ingress"),
+                        KEYS + "=" + settings.text(KEYS)));
+        return WorkerContext.load(file);
+    }
+
+    private static String name(final int worker) {
+        return "fleet-" + worker;
+    }
+
+    private static final class NoWork implements Agent {
+        @Override
+        public int doWork() {
+            return 0;
+        }
+
+        @Override
+        public String roleName() {
+            return "no-work";
+        }
+    }
+}
