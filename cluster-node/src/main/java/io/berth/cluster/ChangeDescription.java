@@ -1,5 +1,6 @@
 package io.berth.cluster;
 
+import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.ChangeKeysDecoder;
 import io.berth.schemas.protocol.CreateFunctionDecoder;
@@ -93,6 +94,13 @@ final class ChangeDescription {
                 add("memoryMb", deploy.memoryMb());
                 addMs("timeoutMs", deploy.timeoutNs());
                 concurrency(deploy.reservedConcurrency(), deploy.provisionedConcurrency());
+                if (header.version() >= DeployFunctionDecoder.publishSinceVersion()) {
+                    add("perSandbox", deploy.perSandbox() == 0 ? "" : deploy.perSandbox());
+                    add(
+                            "bookings",
+                            deploy.setsBookings() == BooleanType.TRUE ? deploy.bookingMode() : "");
+                    add("publishedVersion", deploy.publish() == BooleanType.TRUE ? version : "");
+                }
             }
             case DeleteFunctionDecoder.TEMPLATE_ID -> {
                 final DeleteFunctionDecoder delete = as(new DeleteFunctionDecoder());

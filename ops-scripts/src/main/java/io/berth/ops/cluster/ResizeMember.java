@@ -6,6 +6,9 @@ import io.berth.code.CodeStore;
 import io.berth.node.EpochFiles;
 import io.berth.node.LogEnd;
 import io.berth.node.Membership;
+import io.berth.node.NodeRepair;
+import io.berth.node.disk.DamageException;
+import io.berth.node.disk.Recovery;
 import io.berth.ops.UserError;
 import io.berth.ops.cluster.ResizeTransfer.Part;
 import io.berth.ops.output.Errors;
@@ -53,10 +56,13 @@ final class ResizeMember {
         return !isLocked() && transfer.knows(read(FINISHED).get(TOKEN));
     }
 
-    /** Returns where the log ends, or says why the node cannot be locked. Changes nothing. */
+    /**
+     * Returns where the log ends, or says why the node cannot be locked. A damaged log counts as
+     * none, so it is never copied to the others. Changes nothing.
+     */
     LogEnd logEnd() {
         try {
-            return LogEnd.of(data);
+            return isSound() ? LogEnd.of(data) : LogEnd.NONE;
         } catch (final IOException ex) {
             throw new UserError(
                     ("the log of node %s cannot be used: %s. Start the node, stop it, and run this"
@@ -136,6 +142,7 @@ final class ResizeMember {
                 Files.setOwner(data.resolve(name), Files.getOwner(data));
             }
         }
+        DurableFiles.delete(data.resolve(NodeRepair.MARKER));
         Membership.record(data, configured);
         NodeFiles.giveToOwner(data);
         sync();
@@ -148,6 +155,18 @@ final class ResizeMember {
             DurableFiles.syncTree(data.resolve(part));
         }
         DurableFiles.sync(data);
+    }
+
+    private boolean isSound() throws IOException {
+        if (NodeRepair.reason(data) != null || !hasLog()) {
+            return false;
+        }
+        try {
+            Recovery.verify(data);
+            return true;
+        } catch (final DamageException damage) {
+            return false;
+        }
     }
 
     private boolean hasLog() {

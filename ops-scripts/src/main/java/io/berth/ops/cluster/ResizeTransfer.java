@@ -1,5 +1,6 @@
 package io.berth.ops.cluster;
 
+import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.node.EpochFiles;
 import io.berth.node.LogEnd;
@@ -124,6 +125,12 @@ final class ResizeTransfer {
         } else {
             addMissingCode(data, draft);
         }
+        for (final Path file : CodeStore.filesOf(draft)) {
+            if (!CodeKey.isIntact(file)) {
+                // Another member then adds its copy.
+                Files.delete(file);
+            }
+        }
         PropertiesFile.write(
                 draft.resolve(MANIFEST),
                 new TreeMap<>(
@@ -151,16 +158,19 @@ final class ResizeTransfer {
         }
     }
 
-    /** Returns the part that holds every committed entry. */
+    /** Returns the part that holds every committed entry. Only a majority is sure to have one. */
     Part greatest() {
+        final long sound = parts.stream().filter(part -> !part.end().equals(LogEnd.NONE)).count();
+        if (2 * sound <= members().size()) {
+            throw new UserError(
+                    ("only %s of %s node(s) have a sound log, so a resize could lose changes. Use"
+                                    + " 'berth cluster restore' instead, as resize.md describes")
+                            .formatted(sound, members().size()));
+        }
         return parts.stream()
                 .filter(part -> NodeFiles.areIn(home(part)))
                 .max(Comparator.comparing(Part::end))
-                .orElseThrow(
-                        () ->
-                                new UserError(
-                                        "no node has a log, so there is nothing to resize. Restore"
-                                                + " a backup, or set the nodes up with empty directories"));
+                .orElseThrow(() -> damaged(directory, null));
     }
 
     Path home(final Part part) {

@@ -15,8 +15,10 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
+import io.berth.control.Sha256;
 import io.berth.node.LogEnd;
 import io.berth.node.Membership;
+import io.berth.node.NodeRepair;
 import io.berth.ops.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +34,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class HostResizeTest {
-    private static final int SEGMENT = 64 << 10;
+    private static final int TERM_LENGTH = 64 << 10;
+    private static final String SEGMENT = "archive/0-0.rec";
     private static final LogEnd GREATEST = new LogEnd(4, 640);
 
     @TempDir private Path dir;
@@ -66,7 +69,11 @@ class HostResizeTest {
     @Test
     void shouldKeepTheLogAndTheCodeOfRemovedNodesAndLeaveThemLocked() throws IOException {
         final Path code =
-                Path.of(CodeStore.DIRECTORY, new CodeKey("shop", "ab".repeat(32)).fileName());
+                Path.of(
+                        CodeStore.DIRECTORY,
+                        new CodeKey("shop", Sha256.of("code".getBytes(UTF_8))).fileName());
+        Files.createDirectory(data(1).resolve(CodeStore.DIRECTORY));
+        Files.writeString(data(1).resolve(code), "damaged");
         Files.createDirectory(data(2).resolve(CodeStore.DIRECTORY));
         Files.writeString(data(2).resolve(code), "code");
 
@@ -91,6 +98,26 @@ class HostResizeTest {
         host(0, 3).resize(3, dir.resolve("second"));
         assertRefused("does not match the data of node 0", () -> step(0, 1, 1));
         assertEquals(later, LogEnd.of(data(0)));
+    }
+
+    @Test
+    void shouldNotCopyADamagedLog() throws IOException {
+        writeLog(1, new LogEnd(4, 1_280));
+        writeLog(2, GREATEST);
+        Files.write(data(1).resolve(SEGMENT), new byte[TERM_LENGTH]);
+
+        collectAll(5);
+        assertTrue(step(1, 5, 5));
+        assertEquals(GREATEST, LogEnd.of(data(1)));
+    }
+
+    @Test
+    void shouldRefuseUnlessAMajorityHasASoundLog() throws IOException {
+        Files.write(data(1).resolve(SEGMENT), new byte[TERM_LENGTH]);
+        Files.writeString(data(2).resolve(NodeRepair.MARKER), "its state differs");
+
+        collectAll(1);
+        assertRefused("only 1 of 3", () -> step(0, 1, 1));
     }
 
     @Test
@@ -183,16 +210,19 @@ class HostResizeTest {
         new RecordingDescriptorEncoder()
                 .wrap(catalog, header + RecordingDescriptorHeaderEncoder.BLOCK_LENGTH)
                 .recordingId(0)
-                .termBufferLength(SEGMENT)
-                .segmentFileLength(SEGMENT)
+                .termBufferLength(TERM_LENGTH)
+                .segmentFileLength(TERM_LENGTH)
+                .sessionId(7)
                 .stopPosition(end.position());
         Files.write(data(node).resolve("archive/archive.catalog"), catalog.byteArray());
-        final DataHeaderFlyweight frame =
-                new DataHeaderFlyweight(new UnsafeBuffer(new byte[SEGMENT]));
-        frame.headerType(DataHeaderFlyweight.HDR_TYPE_DATA)
+        final byte[] segment = new byte[TERM_LENGTH];
+        final DataHeaderFlyweight frame = new DataHeaderFlyweight(new UnsafeBuffer(segment));
+        frame.sessionId(7)
+                .version(DataHeaderFlyweight.CURRENT_VERSION)
                 .flags(DataHeaderFlyweight.BEGIN_AND_END_FLAGS)
+                .headerType(DataHeaderFlyweight.HDR_TYPE_DATA)
                 .frameLength((int) Math.max(0, end.position()));
-        Files.write(data(node).resolve("archive/0-0.rec"), frame.byteArray());
+        Files.write(data(node).resolve(SEGMENT), segment);
     }
 
     private Path data(final int node) {
