@@ -88,12 +88,7 @@ public final class NodeCommand {
                             + ": keep the order of --nodes");
             final HostAddress self = nodes.get(place);
             settings.set(ID, place, null);
-            settings.set(
-                    MEMBERS,
-                    IntStream.range(0, nodes.size())
-                            .mapToObj(node -> node + "," + HostAddress.join(ports(nodes.get(node))))
-                            .collect(Collectors.joining("|")),
-                    null);
+            settings.set(MEMBERS, members(nodes), null);
             directory(settings, "berth.node.dir", "");
             settings.set(
                     "berth.keys.operator",
@@ -136,6 +131,12 @@ public final class NodeCommand {
             out.printf(
                     "%nA new cell begins once all its nodes run. Then, as its operator:%n  berth cluster status --ingress %s%n",
                     quoted(HostAddress.join(nodes)));
+        }
+
+        private static String members(final List<HostAddress> nodes) {
+            return IntStream.range(0, nodes.size())
+                    .mapToObj(node -> node + "," + HostAddress.join(ports(nodes.get(node))))
+                    .collect(Collectors.joining("|"));
         }
 
         private static HostAddress formerHttpAddress(final HostSettings settings, final int place) {
