@@ -545,6 +545,9 @@
       <field name="cpuCharge" id="3" type="int32" description="millicores that it adds to the demand on its worker"/>
     </group>
   </sbe:message>
+  <sbe:message name="FairShares" id="53" sinceVersion="3" description="What the record of the cluster lacks about the fair shares of tenants">
+    <field name="turnsUntilNs" id="1" type="int64" description="until this cluster time, tenants within their shares also wait for their turns"/>
+  </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>
     <field name="structuralDigest" id="2" type="uint64" description="over the state"/>

@@ -336,7 +336,11 @@ final class CapacityQueue {
         final long periodNs = state.policy.standingQueueNs();
         final long sinceNs = sinceGatheredNs(periodNs);
         final long periods = sinceNs / periodNs;
-        core.scheduler.wakeAt(function, state.nowNs() + periodNs - sinceNs % periodNs);
+        final long untilNs = state.nowNs() + periodNs - sinceNs % periodNs;
+        core.scheduler.wakeAt(function, untilNs);
+        if ((periods & 1) == 0) {
+            core.shares.gathers(function, untilNs);
+        }
         if ((periods & 1) != 0) {
             unhold(tenant);
         } else if (tenants.get(tenant, TenantTable.HOLDS_AT)

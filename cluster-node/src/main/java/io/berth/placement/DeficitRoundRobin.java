@@ -93,6 +93,7 @@ final class DeficitRoundRobin {
     void setWeight(final int tenant, final int weight) {
         final long deficitMb = deficitMb(tenant);
         tenants.set(tenant, TenantTable.WEIGHT, weight);
+        state.tenantMemory.recount(tenant);
         final long quantumMb = quantumMb(tenant);
         set(tenant, deficitMb < quantumMb ? deficitMb : quantumMb);
     }

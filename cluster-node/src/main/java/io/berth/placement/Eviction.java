@@ -14,7 +14,8 @@ import io.berth.wire.CpuLoad;
  * lost among those looked at, which are at most {@value #MAX_LOOKED_AT} that may serve the
  * function, from a random place on: lost is what the worth of those that would go exceeds the clock
  * of their worker, since clocks of different workers don't compare; at a tie the one with the most
- * free memory. What provisioned concurrency holds stays.
+ * free memory. What provisioned concurrency holds stays, and so does what another tenant keeps by
+ * {@link FairShares}.
  */
 final class Eviction {
     /** What {@link #evictFor} returns where more has to become idle first. */
@@ -25,6 +26,12 @@ final class Eviction {
 
     /** Idle sandboxes looked at on a worker, with those that must stay. */
     private static final int MAX_WALKED = 32;
+
+    /** Kept sandboxes of other tenants that are passed over on a worker, besides those. */
+    private static final int MAX_PASSED = 128;
+
+    /** Sandboxes cease to be kept without any event, so a function that met one tries again. */
+    private static final long RETRY_NS = 1_000_000_000L;
 
     /** The workers on which an eviction may take place. */
     private enum Scope {
@@ -49,6 +56,15 @@ final class Eviction {
     private long weighedLoss;
 
     private long weighedMb;
+
+    /** The function of the current search if it must spare kept sandboxes, otherwise -1. */
+    private int sparing = NONE;
+
+    /** Whether the current search has passed over a kept sandbox. */
+    private boolean hasSpared;
+
+    /** Kept sandboxes that the current walk over a worker has passed over. */
+    private int passed;
 
     Eviction(final PlacementCore core) {
         this.core = core;
@@ -103,12 +119,29 @@ final class Eviction {
         final boolean avoidsSuspects =
                 core.startFailures.passes(function) == StartFailures.PASSES
                         && core.starts.choice.awaitsHealthyWorker(function);
-        return evictFor(function, avoidsSuspects ? Scope.HEALTHY : Scope.ALL);
+        beginSearch(function, core.shares.sparesKept(function));
+        final int evicted = evictFor(function, avoidsSuspects ? Scope.HEALTHY : Scope.ALL);
+        if (evicted == NOT_YET && hasSpared) {
+            core.scheduler.wakeAt(function, state.nowNs() + RETRY_NS);
+        }
+        return evicted;
     }
 
     /** Makes room for the function on a healthy worker that has a free core, if there is one. */
     void evictForFreeCore(final int function) {
+        beginSearch(function, core.shares.hasRivals(function));
         evictFor(function, Scope.FREE_CORE);
+    }
+
+    private void beginSearch(final int function, final boolean sparesKept) {
+        sparing = sparesKept ? function : NONE;
+        hasSpared = false;
+    }
+
+    private boolean isSpared(final int idle) {
+        final boolean isSpared = sparing != NONE && core.shares.isKept(idle, sparing);
+        hasSpared |= isSpared;
+        return isSpared;
     }
 
     /**
@@ -121,6 +154,7 @@ final class Eviction {
         final int memoryMb = functions.get(function, FunctionTable.MEMORY_MB);
         final int size = state.candidates.size();
         boolean isFound = functions.get(function, FunctionTable.EVICTIONS) > 0;
+        beginSearch(function, !isFound && core.shares.sparesKept(function));
         for (int i = 0; i < size && i < MAX_LOOKED_AT && !isFound; i++) {
             final int worker = state.candidates.get((function + i) % size);
             isFound =
@@ -140,7 +174,8 @@ final class Eviction {
             if (sandboxes.get(sandbox, SandboxTable.STATE) == SandboxTable.IDLE
                     && sandboxes.get(sandbox, SandboxTable.POOLED) != SandboxTable.LEAVING
                     && !core.provisioned.isHeld(sandbox)
-                    && !core.provisioned.mayBeHeld(sandbox)) {
+                    && !core.provisioned.mayBeHeld(sandbox)
+                    && !isSpared(sandbox)) {
                 evictableMb += sandboxes.get(sandbox, SandboxTable.MEMORY_MB);
             }
             sandbox = state.workerSandboxes.next(sandbox);
@@ -267,9 +302,9 @@ final class Eviction {
         int evicted = 0;
         core.steps.takeNodes(SETTLED_NODES * workers.get(worker, WorkerTable.RECENTS));
         state.idleOrder.settle(worker);
-        int idle = state.idleOrder.first(worker);
+        int idle = firstToGo(worker);
         for (int i = 0; i < MAX_WALKED && idle != NONE && isMore(evicted, madeMb, memoryMb); i++) {
-            final int next = state.idleOrder.next(idle);
+            final int next = nextToGo(state.idleOrder.next(idle));
             if (mayGo(idle)) {
                 final long above = worthOf(idle, clock) - clock;
                 loss = GreedyDual.worth(loss, above > 0 ? above : 0);
@@ -280,9 +315,27 @@ final class Eviction {
         }
         core.steps.takeNodes(WEIGHED_NODES);
         final boolean isEnough = madeMb >= memoryMb;
+        if (!isEnough && passed > 0 && idle == NONE) {
+            return false; // The rest is kept, so these would be stopped in vain.
+        }
         weighedLoss = isEnough ? loss : GreedyDual.PROVISIONED;
         weighedMb = isEnough ? freeMb : madeMb;
         return evicted > 0;
+    }
+
+    private int firstToGo(final int worker) {
+        passed = 0;
+        return nextToGo(state.idleOrder.first(worker));
+    }
+
+    /** The first idle sandbox from this one on that is not spared; -1 if none is found. */
+    private int nextToGo(final int from) {
+        int idle = from;
+        while (idle != NONE && isSpared(idle)) {
+            core.steps.takeNodes(1);
+            idle = ++passed > MAX_PASSED ? NONE : state.idleOrder.next(idle);
+        }
+        return idle;
     }
 
     private static boolean isMore(final int evicted, final long madeMb, final int memoryMb) {
@@ -313,9 +366,9 @@ final class Eviction {
         final int memoryMb = functions.get(function, FunctionTable.MEMORY_MB);
         long madeMb = availableMb(worker);
         int evicted = 0;
-        int idle = state.idleOrder.first(worker);
+        int idle = firstToGo(worker);
         for (int i = 0; i < MAX_WALKED && idle != NONE && isMore(evicted, madeMb, memoryMb); i++) {
-            final int next = state.idleOrder.next(idle);
+            final int next = nextToGo(state.idleOrder.next(idle));
             if (mayGo(idle)) {
                 raiseClock(worker, sandboxes.get(idle, SandboxTable.WORTH));
                 madeMb += sandboxes.get(idle, SandboxTable.MEMORY_MB);
@@ -348,6 +401,8 @@ final class Eviction {
                         && workers.get(worker, WorkerTable.MEMORY_MB)
                                 >= functions.get(function, FunctionTable.MEMORY_MB)
                         && mayServe(worker, function)
+                        && !(core.shares.sparesKept(function)
+                                && core.shares.isKept(sandbox, function))
                         && mayGo(sandbox);
         if (isOfUse) {
             raiseClock(worker, sandboxes.get(sandbox, SandboxTable.WORTH));

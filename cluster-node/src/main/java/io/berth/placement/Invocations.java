@@ -128,6 +128,7 @@ final class Invocations {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         functions.add(function, FunctionTable.QUEUED, by);
         state.tenants.add(tenant, TenantTable.QUEUED, by);
+        state.tenantMemory.recount(tenant);
         state.cell.add(CellTable.QUEUED, by);
     }
 

@@ -55,6 +55,7 @@ final class PlacementCore {
     final WorkerLoads loads = new WorkerLoads(this);
     final CpuGate cpuGate = new CpuGate(this);
     final Rebalancer rebalancer = new Rebalancer(this);
+    final FairShares shares = new FairShares(this);
     PlacementObserver observer = PlacementObserver.NONE;
 
     PlacementCore(

@@ -374,14 +374,15 @@ final class QueueScheduler {
             return false;
         }
         final boolean isPaid = isPaid(sandbox);
-        if (!isPaid && !mayTakeCapacity(function, isItsTurn)) {
+        final boolean needsTurn = !isPaid && !core.shares.reusesFreely(function);
+        if (needsTurn && !mayTakeCapacity(function, isItsTurn)) {
             return false;
         }
         if (!isPaid && !isRecalled && core.cpuGate.holdsGrant(function, workerOf(sandbox))) {
             core.cpuGate.hold(function);
             return false;
         }
-        if (!isPaid) {
+        if (needsTurn) {
             payFor(function, isItsTurn);
         }
         core.invocations.grant(
@@ -407,6 +408,7 @@ final class QueueScheduler {
     private boolean isItsTurnMissing(final int function, final boolean isItsTurn) {
         return !state.pool.isEmpty(function)
                 && core.limits.mayTakeSlot(function)
+                && !core.shares.reusesFreely(function)
                 && !mayTakeCapacity(function, isItsTurn);
     }
 
@@ -512,7 +514,9 @@ final class QueueScheduler {
                 functions.get(function, FunctionTable.QUEUED) == 0
                         && core.limits.mayTakeSlot(function)
                         && hasSlotsForAll(tenant, function)
-                        && (core.capacity.mayTake(tenant) || core.warm.mayJoin(function));
+                        && (core.capacity.mayTake(tenant)
+                                || core.warm.mayJoin(function)
+                                || core.shares.reusesFreely(function));
         final int sandbox = isFree ? core.warm.take(function, request.zone) : NONE;
         if (sandbox != NONE
                 && !isPaid(sandbox)
@@ -522,7 +526,8 @@ final class QueueScheduler {
         }
         if (sandbox != NONE
                 && tenants.get(tenant, TenantTable.CAPACITY_WAITERS) > 0
-                && !isPaid(sandbox)) {
+                && !isPaid(sandbox)
+                && !core.shares.reusesFreely(function)) {
             payFor(function, false);
         }
         return sandbox;

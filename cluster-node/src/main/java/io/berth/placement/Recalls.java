@@ -279,6 +279,7 @@ final class Recalls {
         int candidate = size == 0 ? 0 : (int) (state.cell.get(CellTable.ARRIVAL_COUNTER) % size);
         int best = NONE;
         long bestMb = -1;
+        final boolean sparesKept = core.shares.sparesKept(function);
         for (int i = 0; i < size && i < MAX_WORKERS; i++) {
             final int worker = state.candidates.get(candidate);
             final long roomMb =
@@ -289,7 +290,7 @@ final class Recalls {
                     && workers.get(worker, WorkerTable.BUSY) > 0
                     && workers.get(worker, WorkerTable.MEMORY_MB) >= memoryMb
                     && core.eviction.mayServe(worker, function)) {
-                final int oldest = oldestOn(worker);
+                final int oldest = oldestOn(worker, sparesKept);
                 best = oldest == NONE ? best : oldest;
                 bestMb = oldest == NONE ? bestMb : roomMb;
             }
@@ -298,7 +299,7 @@ final class Recalls {
         return best;
     }
 
-    private int oldestOn(final int worker) {
+    private int oldestOn(final int worker, final boolean sparesKept) {
         int oldest = NONE;
         int sandbox = state.workerSandboxes.first(worker);
         for (int i = 0; i < MAX_SANDBOXES && sandbox != NONE; i++) {
@@ -308,6 +309,7 @@ final class Recalls {
             if (booking != NONE
                     && open.isOpen(booking)
                     && !core.provisioned.isHeld(sandbox)
+                    && !(sparesKept && core.shares.isKept(sandbox, function))
                     && (oldest == NONE || isOlder(booking, oldest))
                     && givesWay(booking)) {
                 oldest = booking;

@@ -325,7 +325,8 @@ final class RequestHandler {
                     core.scaleUp.size(function));
             return Wait.NOT;
         }
-        if (core.starts.tryStart(function, request.zone)
+        if (core.shares.waitsForRoom(function)
+                || core.starts.tryStart(function, request.zone)
                 || core.starts.choice.lacksOnlyStartSlot(function)) {
             return Wait.UNTIL_DEADLINE;
         }

@@ -418,6 +418,7 @@ final class Sandboxes {
             final int current,
             final int by) {
         final int memoryMb = by * table.get(sandbox, SandboxTable.MEMORY_MB);
+        state.tenantMemory.count(functions.get(function, FunctionTable.TENANT), current, memoryMb);
         if (current == STARTING) {
             functions.add(function, FunctionTable.STARTING, by);
             workers.add(worker, WorkerTable.STARTING, by);

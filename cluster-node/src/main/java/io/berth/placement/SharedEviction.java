@@ -37,6 +37,7 @@ final class SharedEviction {
         final int size = state.candidates.size();
         int least = NONE;
         int looked = 0;
+        final boolean sparesKept = core.shares.sparesKept(function);
         // From the same worker each time, to meet the one that retires already.
         for (int i = 0; i < size && looked < MAX_WORKERS; i++) {
             final int worker = state.candidates.get((function + i) % size);
@@ -45,7 +46,7 @@ final class SharedEviction {
                     && workers.get(worker, WorkerTable.MEMORY_MB)
                             >= functions.get(function, FunctionTable.MEMORY_MB)
                     && core.eviction.mayServe(worker, function)) {
-                least = leastUsed(worker, function, least);
+                least = leastUsed(worker, function, least, sparesKept);
                 looked++;
             }
         }
@@ -54,13 +55,15 @@ final class SharedEviction {
         }
     }
 
-    private int leastUsed(final int worker, final int function, final int soFar) {
+    private int leastUsed(
+            final int worker, final int function, final int soFar, final boolean sparesKept) {
         int least = soFar;
         int sandbox = state.workerSandboxes.first(worker);
         for (int i = 0; i < MAX_SANDBOXES && sandbox != NONE; i++) {
             if (sandboxes.isShared(sandbox)
                     && isOfUse(sandbox, worker, function)
                     && (isGoing(sandbox) || givesWay(sandbox, function))
+                    && (isGoing(sandbox) || !sparesKept || !core.shares.isKept(sandbox, function))
                     && (least == NONE || useOf(sandbox) < useOf(least))) {
                 least = sandbox;
             }

@@ -64,7 +64,7 @@ final class Cell {
         return started(CellSettings.defaults(42, 1, 2), featureLevel);
     }
 
-    private static Cell started(final CellSettings settings, final int featureLevel) {
+    static Cell started(final CellSettings settings, final int featureLevel) {
         final Cell cell = new Cell();
         cell.machine.newTerm(cell.nowNs, 1, 0, featureLevel);
         cell.machine.receive(cell.nowNs, new InitialiseCell(ADMIN, 1, settings));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.SharedCell.Load;
+import io.berth.placement.state.TenantTable;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,9 +73,10 @@ class DeficitRoundRobinTest {
     void shouldShareRoomByWeightOverEveryInterval(final long seed) {
         final Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         final int quantumMb = 64 << random.nextInt(4);
+        // From level 3 on, turns are lost where the only room is in sandboxes that others keep.
         final SharedCell shared =
                 new SharedCell(
-                        seed, quantumMb, 1 + random.nextInt(3), 1_024 + random.nextInt(1_024));
+                        seed, quantumMb, 1 + random.nextInt(3), 1_024 + random.nextInt(1_024), 2);
         final int[] weights = {1, 2, 3};
         for (int i = 0; i < weights.length; i++) {
             final int memoryMb = 64 * (1 + random.nextInt(6));
@@ -100,6 +102,25 @@ class DeficitRoundRobinTest {
         }
         for (final Load load : shared.loads) {
             assertTrue(load.served > 50, "seed " + seed + ": " + load.tenant + " starves");
+        }
+    }
+
+    /** Turns alone count grants, so the tenant with the longest calls held nearly all memory. */
+    @Test
+    void shouldDivideMemoryByWeightHoweverLongTheCallsAre() {
+        final SharedCell shared = new SharedCell(15, 128, 2, 1_536);
+        shared.load("long", 1, 128, 200, 400, 40);
+        shared.load("medium", 2, 128, 20, 60, 40);
+        shared.load("short", 3, 128, 10, 20, 40);
+        shared.run(1_500, () -> {});
+
+        final TenantTable tenants = shared.cell.machine.state().tenants;
+        for (final Load load : shared.loads) {
+            assertEquals(
+                    512 * load.weight,
+                    tenants.get(load.index, TenantTable.HELD_MB),
+                    256,
+                    load.tenant);
         }
     }
 

@@ -31,7 +31,7 @@ class RandomCommandsTest {
     private RandomSharing sharing;
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 12, 13, 14, 18})
+    @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8, 12, 13, 14, 15, 18})
     void shouldKeepInvariantsAndDecideAlikeAfterALoad(final long seed) {
         assertSomethingHappened(run(seed, false));
     }

@@ -6,6 +6,7 @@ import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.RejectReason;
@@ -121,8 +122,17 @@ final class SharedCell {
     }
 
     SharedCell(final long seed, final int quantumMb, final int workerCount, final int memoryMb) {
+        this(seed, quantumMb, workerCount, memoryMb, FeatureLevel.NEWEST);
+    }
+
+    SharedCell(
+            final long seed,
+            final int quantumMb,
+            final int workerCount,
+            final int memoryMb,
+            final int featureLevel) {
         random = new Random(seed);
-        cell = Cell.started(manyStarts());
+        cell = Cell.started(manyStarts(), featureLevel);
         policy(cell, quantumMb, 5_000);
         for (int i = 0; i < workerCount; i++) {
             final Cell.Worker worker = cell.worker("w" + i, 1, memoryMb);

@@ -351,7 +351,7 @@ class StepBudgetTest {
         assertTrue(cell.out.has("stopSandbox"), "room is made for a move");
     }
 
-    /** It has free cores, and sixteen idle sandboxes that fill its memory. */
+    /** It has free cores, and sixteen idle sandboxes of the same tenant that fill its memory. */
     private void addFullWorker(final int number) {
         final Cell.Worker full = cell.new Worker("full" + number, 1);
         full.labels = "full";
@@ -359,7 +359,10 @@ class StepBudgetTest {
         report(full, 8_000);
         final long small =
                 cell.function(
-                        FunctionMaker.named("s" + number).memoryMb(1).labels("full").settings());
+                        FunctionMaker.of("hot", "s" + number)
+                                .memoryMb(1)
+                                .labels("full")
+                                .settings());
         for (int slot = 100; slot < 116; slot++) {
             client.invoke(slot, number + 1, small, MAY_WAIT, LONG_MS);
         }

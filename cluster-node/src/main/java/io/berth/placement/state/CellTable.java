@@ -2,6 +2,7 @@ package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.BookingCellEncoder;
 import io.berth.schemas.snapshot.CellEncoder;
+import io.berth.schemas.snapshot.FairSharesEncoder;
 
 /**
  * The one record of counters, cursors and heads of lists that belong to the cell as a whole.
@@ -227,6 +228,13 @@ public final class CellTable extends RecordTable {
 
     /** By so much an operator has raised the lease above that of the settings. */
     public static final LongColumn LEASE_EXTRA_NS = ROW.word("leaseExtraNs");
+
+    static {
+        ROW.sinceLevel(3, new FairSharesEncoder());
+    }
+
+    /** Until this cluster time a tenant gathers room from sandboxes that others would keep. */
+    public static final LongColumn TURNS_UNTIL_NS = ROW.word("turnsUntilNs");
 
     /** The one row, for every entry reads much of it. */
     private final long[] row;

@@ -22,6 +22,7 @@ final class IndexRebuilder {
         return rebuildWorkers(state)
                 && rebuildSandboxes(state)
                 && rebuildActiveFunctions(state)
+                && rebuildTenantMemory(state)
                 && areHistogramsOwned(state)
                 && rebuildWaiters(state);
     }
@@ -34,6 +35,27 @@ final class IndexRebuilder {
                     return false;
                 }
                 state.cpu.functionActive(functions.get(i, FunctionTable.TENANT), 1);
+            }
+        }
+        return true;
+    }
+
+    private static boolean rebuildTenantMemory(final PlacementState state) {
+        final SandboxTable sandboxes = state.sandboxes;
+        for (int i = 0; i < sandboxes.highWater(); i++) {
+            if (sandboxes.isLive(i)) {
+                if (!state.tenants.isLive(state.tenantOfSandbox(i))) {
+                    return false;
+                }
+                state.tenantMemory.count(
+                        state.tenantOfSandbox(i),
+                        sandboxes.get(i, SandboxTable.STATE),
+                        sandboxes.get(i, SandboxTable.MEMORY_MB));
+            }
+        }
+        for (int i = 0; i < state.tenants.highWater(); i++) {
+            if (state.tenants.isLive(i)) {
+                state.tenantMemory.recount(i);
             }
         }
         return true;

@@ -90,6 +90,7 @@ public final class PlacementState {
     public final RunnableFunctions runnable = new RunnableFunctions(this);
     public final CapacityWaiters capacityWaiters = new CapacityWaiters(this);
     public final TenantQueue tenantQueue = new TenantQueue(this);
+    public final TenantMemory tenantMemory = new TenantMemory(tenants);
     public final OpenBookings openBookings = new OpenBookings(this);
     public final VersionIndex versions = new VersionIndex(this);
     public final IndexList workerSandboxes =
@@ -340,5 +341,9 @@ public final class PlacementState {
     public boolean isLabelCarried(final int function) {
         final long required = functions.get(function, FunctionTable.LABELS);
         return required == 0 || workerLabels.isCovered(required);
+    }
+
+    public int tenantOfSandbox(final int sandbox) {
+        return functions.get(sandboxes.get(sandbox, SandboxTable.FUNCTION), FunctionTable.TENANT);
     }
 }

@@ -444,6 +444,7 @@ public final class StateInvariants {
         new WaitingInvariants(state).check();
         new BookingInvariants(state).check();
         LoadInvariants.check(state);
+        TenantInvariants.check(state);
         for (int w = state.workerSweeps.first(CELL); w != NONE; w = state.workerSweeps.next(w)) {
             holds(
                     workers.isLive(w) && workers.get(w, WorkerTable.SWEEP) != 0,

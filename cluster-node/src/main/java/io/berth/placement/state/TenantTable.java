@@ -121,6 +121,12 @@ public final class TenantTable extends RecordTable {
     /** Its functions that hold a slot. */
     public static final IntColumn ACTIVE_FUNCTIONS = ROW.bits(21);
 
+    /** Memory of its sandboxes, without those that are stopping or lost. */
+    public static final LongColumn HELD_MB = ROW.word();
+
+    /** Its weight while it has a sandbox or a waiting call, otherwise 0. */
+    static final IntColumn ACTIVE_WEIGHT = ROW.bits(21);
+
     TenantTable() {
         super(ROW);
     }

@@ -58,6 +58,16 @@ final class MutantScenarios {
         BookingScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> booked(name)));
         TransferScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> transfer(name)));
         LoadScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> load(name)));
+        TenantScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> tenants(name)));
+    }
+
+    private void tenants(final String name) {
+        final TenantScenarios scenarios = new TenantScenarios(tampering);
+        try {
+            scenarios.run(name);
+        } finally {
+            scenario = scenarios.scenario();
+        }
     }
 
     private void load(final String name) {

@@ -176,6 +176,7 @@ final class Admission {
         return !cell.isBelowLimits(function)
                 || function.boxes.stream().noneMatch(Box::isOfUse)
                         && !cell.lacksOnlyStartSlot(function)
+                        && !cell.shares.waitsForRoom(function)
                         && said.stream()
                                 .noneMatch(
                                         one ->
@@ -326,6 +327,10 @@ final class Admission {
                 refusedForRoom = function;
                 checkThat(!cell.lacksOnlyStartSlot(function), "only a start slot lacks", answer);
                 checkThat(
+                        !cell.shares.waitsForRoom(function) || hasUnorderedStop(),
+                        "its tenant is within its fair share",
+                        answer);
+                checkThat(
                         isLeavingRoom(function) || !isStartable(function),
                         "it fits on a worker",
                         answer);
@@ -359,5 +364,11 @@ final class Admission {
         if (!right && before.isAtRest() && after.isAtRest()) {
             throw new CheckFailure("a request is answered wrongly, " + wrong + ": " + answer);
         }
+    }
+
+    /** The real one has stopped a sandbox by its own choice, before the request or after it. */
+    private boolean hasUnorderedStop() {
+        return cell.boxes.values().stream()
+                .anyMatch(box -> box.isOfUse() && cell.realState(box) == SandboxState.STOPPING);
     }
 }

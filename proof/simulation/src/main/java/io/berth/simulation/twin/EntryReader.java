@@ -199,6 +199,7 @@ final class EntryReader {
         }
         if (verdict.equals("NONE")) {
             tenant.limit = limit;
+            tenant.weight = (int) command.number("weight");
             tenant.maxQueued = (int) command.number("maxQueued");
         }
         return verdict;

@@ -65,6 +65,7 @@ final class NaiveRecords {
         final Set<Function> functions = new LinkedHashSet<>();
         int limit;
         int maxQueued = 100_000;
+        int weight = 1;
 
         Tenant(final String name, final long index, final int limit) {
             this.name = name;

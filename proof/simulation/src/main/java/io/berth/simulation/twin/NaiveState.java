@@ -75,6 +75,7 @@ abstract class NaiveState {
     int level;
 
     final NaiveLoad load = new NaiveLoad(this);
+    final NaiveShares shares = new NaiveShares(this);
 
     /** Is told what the rules of load do. */
     Consumer<LoadEvent> count;
@@ -311,7 +312,12 @@ abstract class NaiveState {
 
     /** Whether evictions there make room for certain: nothing that must stay is counted. */
     boolean surelyMakesRoom(final Worker worker, final Function function) {
-        final int idleMb = worker.idleMb(box -> !box.function.wasProvisioned && isPooled(box));
+        final int idleMb =
+                worker.idleMb(
+                        box ->
+                                !box.function.wasProvisioned
+                                        && isPooled(box)
+                                        && !shares.mayBeKept(box, function));
         final boolean isPromised =
                 count(worker.boxes.values(), SandboxState.STOPPING) > 0
                         || worker.boxes.values().stream()

@@ -91,6 +91,7 @@ final class Reconciler {
         recalls.beginEntry();
         moves.beginEntry();
         stops.beginEntry();
+        cell.shares.beginEntry();
         cell.gone.clear();
         cell.late.clear();
     }
@@ -126,7 +127,9 @@ final class Reconciler {
                 () -> refused != null || cell.functions.values().stream().anyMatch(stops::isShort);
         sharing.followRetirements(isRoomShort);
         recalls.followStops(); // what was due, before the starts that make up for it
+        cell.shares.note();
         stops.follow(refused);
+        cell.shares.note();
         final List<String> actual = followSaid(entry.get(0));
         grants.followUpTo(Long.MAX_VALUE, false, isSettled);
         final boolean isContended =

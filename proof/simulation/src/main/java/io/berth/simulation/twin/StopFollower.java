@@ -124,6 +124,10 @@ final class StopFollower {
             return;
         }
         check(
+                !claimants.stream().allMatch(f -> cell.shares.isSurelyKept(box, f)),
+                "evicted, though its tenant is within its fair share",
+                box.id);
+        check(
                 !claimants.stream().allMatch(f -> cell.isBarred(box.worker, f)),
                 "evicted on a faulty worker",
                 box.id);
@@ -172,6 +176,7 @@ final class StopFollower {
                     check(
                             !left.is(SandboxState.IDLE)
                                     || left.function.wasProvisioned
+                                    || mayBeKept(left)
                                     || box.worth
                                             <= left.worth * (1 + WORTH_TOLERANCE) + WORTH_TOLERANCE,
                             "evicted before one of less worth",
@@ -182,5 +187,11 @@ final class StopFollower {
         for (final Box box : evicted) {
             box.worker.clock = Math.max(box.worker.clock, box.worth);
         }
+    }
+
+    /** Room may also have been made for a move, of any function. */
+    private boolean mayBeKept(final Box box) {
+        return (moves.isRoomWantedOn(box.worker) ? cell.functions.values() : claimants)
+                .stream().anyMatch(function -> cell.shares.mayBeKept(box, function));
     }
 }

@@ -20,7 +20,8 @@ final class Mutants {
                         SharingMutants.all(),
                         VersionMutants.all(),
                         LoadMutants.all(),
-                        CpuWaitMutants.all())
+                        CpuWaitMutants.all(),
+                        TenantMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -141,6 +141,15 @@ class MutantsTest {
         }
     }
 
+    /** Takes a second, and so tells at once which mutants a change of the code has outdated. */
+    @Test
+    void shouldFindTheTextOfEachMistakeOnce() throws IOException {
+        final Path root = Path.of(System.getProperty("basedir", "."), "../..");
+        for (final Mutant mutant : Mutants.all()) {
+            MutantCompiler.mutate(mutant, Files.readString(root.resolve(mutant.file())));
+        }
+    }
+
     @Test
     void shouldRefuseAMistakeWhoseTextIsNotThereOnce() {
         final Mutant mutant = Mutants.all().get(0);
