@@ -93,6 +93,7 @@
       <validValue name="DISK_LOW" description="the leader has little space left on its disk">46</validValue>
       <validValue name="NO_CPU" sinceVersion="3" description="as a cause: the CPUs of all eligible workers are saturated">47</validValue>
       <validValue name="NO_START_SLOT" sinceVersion="3" description="as a cause: the workers that have memory for it are busy with other starts">48</validValue>
+      <validValue name="TENANT_MEMORY" sinceVersion="3" description="another sandbox would exceed the memory quota of the tenant">49</validValue>
     </enum>
     <enum name="PlacementKind" encodingType="uint8" description="How an invocation came to its sandbox">
       <validValue name="NONE" description="not placed">0</validValue>
@@ -715,6 +716,8 @@
     <field name="concurrencyLimit" id="2" type="uint32" description="most invocations in flight"/>
     <field name="weight" id="4" type="uint32" description="share of freed capacity against other tenants, 1 to 10000"/>
     <field name="maxQueued" id="5" type="uint32" description="bound of what waits over all its functions"/>
+    <field name="memoryQuotaMb" id="6" type="uint32" sinceVersion="3" description="most memory of all its sandboxes; 0: no quota, 4294967295: unchanged"/>
+    <field name="codeQuotaMb" id="7" type="uint32" sinceVersion="3" description="most stored code; 0: no quota, 4294967295: unchanged"/>
     <data name="tenant" id="3" type="varString" description="name of the tenant, 1 to 64 bytes"/>
   </sbe:message>
   <sbe:message name="ListWorkers" id="87" description="One page of workers">
@@ -1102,6 +1105,9 @@
       <field name="queued" id="11" type="uint32" description="waiting"/>
       <field name="reserved" id="12" type="uint32" description="reserved by its functions"/>
       <field name="unreservedInFlight" id="13" type="uint32" description="slots held by functions that have reserved nothing"/>
+      <field name="memoryQuotaMb" id="15" type="uint32" sinceVersion="3" description="most memory of all its sandboxes; 0: no quota"/>
+      <field name="codeQuotaMb" id="16" type="uint32" sinceVersion="3" description="most stored code; 0: no quota"/>
+      <field name="usedMemoryMb" id="17" type="int64" sinceVersion="3" description="memory of all its sandboxes"/>
       <data name="name" id="14" type="varString" description="name of the tenant"/>
     </group>
   </sbe:message>

@@ -524,6 +524,8 @@
       <field name="cpuWaitSinceNs" id="6" type="int64" description="when its queue first waited for CPU; 0: it has not"/>
       <field name="progressNs" id="7" type="int64" description="when a run or start last ended since then"/>
       <field name="moveAtNs" id="8" type="int64" description="it is not moved before this cluster time"/>
+      <field name="idlePrevious" id="9" type="int32" description="list of the functions with idle sandboxes of a tenant with a memory quota"/>
+      <field name="idleNext" id="10" type="int32" description="the same list"/>
     </group>
   </sbe:message>
   <sbe:message name="WorkerLoads" id="51" sinceVersion="3" description="CPU columns of the workers that have any">
@@ -547,6 +549,15 @@
   </sbe:message>
   <sbe:message name="FairShares" id="53" sinceVersion="3" description="What the record of the cluster lacks about the fair shares of tenants">
     <field name="turnsUntilNs" id="1" type="int64" description="until this cluster time, tenants within their shares also wait for their turns"/>
+  </sbe:message>
+  <sbe:message name="TenantQuotas" id="54" sinceVersion="3" description="Quotas of the tenants that have any">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the tenant"/>
+      <field name="memoryQuotaMb" id="3" type="int32" description="most memory of all its sandboxes; 0: no quota"/>
+      <field name="codeQuotaMb" id="4" type="int32" description="most stored code; 0: no quota"/>
+      <field name="idleHead" id="5" type="int32" description="list of its functions with idle sandboxes, while it has a memory quota"/>
+      <field name="idleTail" id="6" type="int32" description="the same list"/>
+    </group>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>

@@ -230,7 +230,19 @@ final class AdminAnswers {
         final RejectReason reason = page.reason();
         final List<TenantInfo> items = new ArrayList<>();
         for (final TenantPageDecoder.TenantsDecoder item : page.tenants()) {
-            items.add(RecordFields.read(TenantInfo.class, item));
+            final boolean hasQuotas =
+                    page.actingVersion()
+                            >= TenantPageDecoder.TenantsDecoder.memoryQuotaMbSinceVersion();
+            items.add(
+                    RecordFields.read(
+                            TenantInfo.class,
+                            item,
+                            hasQuotas
+                                    ? new TenantQuotas(
+                                            Math.min(item.memoryQuotaMb(), Integer.MAX_VALUE),
+                                            Math.min(item.codeQuotaMb(), Integer.MAX_VALUE))
+                                    : TenantQuotas.NONE,
+                            hasQuotas ? item.usedMemoryMb() : 0L));
         }
         return new Page<>(items, nextCursor, reason);
     }

@@ -5,6 +5,7 @@ import static io.berth.client.AdminNames.checkName;
 import static io.berth.client.AdminNames.checkNewName;
 
 import io.berth.config.JdkAccess;
+import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelInvocationEncoder;
@@ -47,8 +48,10 @@ import io.berth.schemas.protocol.StatusReplyDecoder;
 import io.berth.schemas.protocol.TenantPageDecoder;
 import io.berth.schemas.protocol.UndrainWorkerEncoder;
 import io.berth.schemas.protocol.WorkerPageDecoder;
+import io.berth.wire.Downgrade;
 import io.berth.wire.NameText;
 import io.berth.wire.RecordFields;
+import io.berth.wire.StructureCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -252,6 +255,37 @@ public final class AdminClient implements AutoCloseable {
             final long concurrencyLimit,
             final int weight,
             final long maxQueued) {
+        final SetTenantEncoder message = tenantMessage(tenant, concurrencyLimit, weight, maxQueued);
+        // The form of version 2 leaves the quotas as they are, and every feature level reads it.
+        final int length =
+                new Downgrade(StructureCheck.protocol()).to(2, questions.buffer, message.limit());
+        return (AdminReply) questions.ask("set tenant", length, AdminResultDecoder.TEMPLATE_ID);
+    }
+
+    /**
+     * Sets limits and quotas in one step. Below feature level 3, the reply is UNSUPPORTED_VERSION.
+     */
+    public AdminReply setTenant(
+            final String tenant,
+            final long concurrencyLimit,
+            final int weight,
+            final long maxQueued,
+            final TenantQuotas quotas) {
+        if (featureLevel() < 3) {
+            return UNSUPPORTED;
+        }
+        return questions.command(
+                "set tenant",
+                tenantMessage(tenant, concurrencyLimit, weight, maxQueued)
+                        .memoryQuotaMb(quotas.memoryMb())
+                        .codeQuotaMb(quotas.codeMb()));
+    }
+
+    private SetTenantEncoder tenantMessage(
+            final String tenant,
+            final long concurrencyLimit,
+            final int weight,
+            final long maxQueued) {
         checkName("tenant", tenant);
         checkNewName(
                 "tenant",
@@ -263,7 +297,7 @@ public final class AdminClient implements AutoCloseable {
                 .weight(weight)
                 .maxQueued(maxQueued)
                 .tenant(tenant);
-        return questions.command("set tenant", message);
+        return message;
     }
 
     /** The tenant, null: there is none of that name. */

@@ -10,6 +10,8 @@ package io.berth.client;
  * @param queued waiting.
  * @param reserved sum of what its functions reserve.
  * @param unreservedInFlight slots held by functions that reserve nothing.
+ * @param quotas none below feature level 3.
+ * @param usedMemoryMb memory of all its sandboxes; 0 below feature level 3.
  */
 public record TenantInfo(
         String name,
@@ -19,4 +21,29 @@ public record TenantInfo(
         int inFlight,
         int queued,
         long reserved,
-        int unreservedInFlight) {}
+        int unreservedInFlight,
+        TenantQuotas quotas,
+        long usedMemoryMb) {
+    /** A tenant without quotas and sandboxes. */
+    public TenantInfo(
+            final String name,
+            final long concurrencyLimit,
+            final int weight,
+            final long maxQueued,
+            final int inFlight,
+            final int queued,
+            final long reserved,
+            final int unreservedInFlight) {
+        this(
+                name,
+                concurrencyLimit,
+                weight,
+                maxQueued,
+                inFlight,
+                queued,
+                reserved,
+                unreservedInFlight,
+                TenantQuotas.NONE,
+                0);
+    }
+}

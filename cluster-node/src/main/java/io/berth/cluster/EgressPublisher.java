@@ -227,6 +227,7 @@ public final class EgressPublisher implements PlacementOutput {
         if (message instanceof FunctionPage page && !reads(page.sessionId, 2)) {
             page.forReleasedPeer();
         } else if (message instanceof Rejected rejected && !reads(rejected.sessionId, 3)) {
+            rejected.reason = OlderValues.reason(rejected.reason);
             rejected.cause = OlderValues.cause(rejected.cause);
         } else if (message instanceof InvocationPage page && !reads(page.sessionId, 3)) {
             page.items =

@@ -103,6 +103,7 @@ final class Explainer {
                             written.reason() == RejectReason.NO_CAPACITY
                                     ? RejectReason.NONE
                                     : OlderValues.cause(written.cause()))
+                    .reason(OlderValues.reason(written.reason()))
                     .startCause(OlderValues.cause(written.startCause()));
         }
         return message.limit();

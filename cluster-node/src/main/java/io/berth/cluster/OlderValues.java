@@ -7,10 +7,14 @@ import io.berth.schemas.protocol.StartCause;
 final class OlderValues {
     private OlderValues() {}
 
+    static RejectReason reason(final RejectReason reason) {
+        return reason == RejectReason.TENANT_MEMORY ? RejectReason.TENANT_CONCURRENCY : reason;
+    }
+
     static RejectReason cause(final RejectReason cause) {
         return cause == RejectReason.NO_CPU || cause == RejectReason.NO_START_SLOT
                 ? RejectReason.SANDBOX_EXPECTED
-                : cause;
+                : reason(cause);
     }
 
     static StartCause cause(final StartCause cause) {

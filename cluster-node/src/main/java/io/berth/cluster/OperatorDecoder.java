@@ -192,7 +192,14 @@ final class OperatorDecoder extends IngressDecoder {
                 text(m::getTenant),
                 toInt(m.concurrencyLimit()),
                 toInt(m.weight()),
-                toInt(m.maxQueued()));
+                toInt(m.maxQueued()),
+                quota(m.memoryQuotaMb()),
+                quota(m.codeQuotaMb()));
+    }
+
+    /** The null value, which an older message reads as, leaves the quota as it is. */
+    private int quota(final long megabytes) {
+        return megabytes == SetTenantDecoder.memoryQuotaMbNullValue() ? -1 : toInt(megabytes);
     }
 
     private ListTenants read(final ListTenantsDecoder m) {

@@ -68,6 +68,11 @@ final class CodeKeeper implements AutoCloseable {
         return hasFetched;
     }
 
+    /** The tenant's code quota as this node's state has it; 0 if there is none. */
+    long quotaMb(final String tenant) throws IOException {
+        return ctx.window().look(journal -> journal.directory().codeQuotaMb(tenant));
+    }
+
     private void run() {
         long pauseMs = START_POLL_MS;
         while (!thread.pause(pauseMs)) {

@@ -2,7 +2,9 @@ package io.berth.node;
 
 import io.berth.code.CodeClient;
 import io.berth.code.CodeKey;
+import io.berth.code.CodeQuota;
 import io.berth.code.CodeStore;
+import io.berth.code.Manifest;
 import io.berth.control.ControlException;
 import io.berth.control.Fields;
 import io.berth.schemas.protocol.KeyRole;
@@ -16,11 +18,18 @@ import java.util.concurrent.Semaphore;
 final class CodeRoutes {
     private final NodeConfiguration configuration;
     private final CodeStore store;
+    private final Quotas quotas;
 
     /** Bounds the pieces in the heap. */
     private final Semaphore pieces = new Semaphore(16, true);
 
-    CodeRoutes(final NodeConfiguration configuration, final CodeStore store) {
+    /** Looks up the code quota of a tenant in MB; 0 means that it has none. */
+    interface Quotas {
+        long of(String tenant) throws IOException;
+    }
+
+    CodeRoutes(final NodeConfiguration configuration, final CodeStore store, final Quotas quotas) {
+        this.quotas = quotas;
         this.configuration = configuration;
         this.store = store;
     }
@@ -42,7 +51,11 @@ final class CodeRoutes {
     private void offer(final ControlRequest request) throws IOException {
         final CodeKey key = key(request);
         request.requireOwner(key.tenant());
-        request.answer(new Fields().with("upload", store.offer(key, request.number("length"))));
+        final long length = request.number("length");
+        final boolean isDocument =
+                length <= Manifest.MOST_BYTES && "1".equals(request.parameter("document"));
+        final CodeQuota quota = new CodeQuota(quotas.of(key.tenant()), isDocument);
+        request.answer(new Fields().with("upload", store.offer(key, length, quota)));
     }
 
     private void piece(final ControlRequest request) throws IOException {

@@ -126,7 +126,7 @@ final class ControlServer implements AutoCloseable {
 
     /** Serves the code of the node that now runs. */
     void serveCode(final CodeKeeper keeper) {
-        new CodeRoutes(configuration, keeper.store()).addTo(this);
+        new CodeRoutes(configuration, keeper.store(), keeper::quotaMb).addTo(this);
         beforeBackup = keeper::look;
     }
 

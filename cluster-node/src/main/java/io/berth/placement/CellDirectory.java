@@ -3,6 +3,7 @@ package io.berth.placement;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.WorkerState;
 import java.util.ArrayList;
@@ -70,6 +71,14 @@ public final class CellDirectory {
             }
         }
         return longestNs + leases.leaseNs();
+    }
+
+    /** The code quota of a tenant; 0 if it has none, or does not exist. */
+    public int codeQuotaMb(final String tenantName) {
+        final int tenant = state.tenantsByName.getValue(tenantName);
+        return tenant == TenantTable.NONE
+                ? 0
+                : state.tenants.get(tenant, TenantTable.CODE_QUOTA_MB);
     }
 
     /** Raised by a restore. */

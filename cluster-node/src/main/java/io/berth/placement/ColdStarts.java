@@ -100,7 +100,7 @@ final class ColdStarts {
                 (functions.get(function, FunctionTable.STARTING) + expected)
                         * functions.perSandbox(function),
                 core.scheduler.isStanding(function));
-        return missing - expected;
+        return core.quotas.allow(function, missing - expected);
     }
 
     /** Where no worker has room, nothing is evicted for a start that could not get CPU anyway. */
@@ -203,6 +203,7 @@ final class ColdStarts {
     void takeRoomOf(final int sandbox, final int function) {
         if (functions.get(function, FunctionTable.DELETED) == 1
                 || core.startFailures.isBackingOff(function)
+                || !core.quotas.admits(function)
                 || core.scaleUp.untilNextNs(function) > 0) {
             return;
         }

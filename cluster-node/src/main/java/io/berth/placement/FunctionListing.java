@@ -16,8 +16,10 @@ import java.util.List;
  *
  * @param concurrencyLimit the tenant's limit, or -1 if the cluster does not know the tenant.
  * @param reserved the concurrency that the tenant's functions have reserved.
+ * @param codeQuotaMb the tenant's code quota, or 0 if it has none.
  */
-public record FunctionListing(long concurrencyLimit, long reserved, List<Item> items) {
+public record FunctionListing(
+        long concurrencyLimit, long reserved, long codeQuotaMb, List<Item> items) {
     /** The longest page; copying it delays no call noticeably. */
     public static final int MAX_ITEMS = 500;
 
@@ -50,7 +52,7 @@ public record FunctionListing(long concurrencyLimit, long reserved, List<Item> i
     static FunctionListing page(final PlacementState state, final Query query) {
         final int tenant = state.tenantsByName.getValue(query.tenant);
         if (tenant == NONE) {
-            return new FunctionListing(-1, 0, List.of());
+            return new FunctionListing(-1, 0, 0, List.of());
         }
         final long limit = Math.min(query.limit, MAX_ITEMS);
         final List<Item> items = new ArrayList<>();
@@ -69,6 +71,7 @@ public record FunctionListing(long concurrencyLimit, long reserved, List<Item> i
         return new FunctionListing(
                 state.tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT),
                 state.tenants.get(tenant, TenantTable.RESERVED),
+                state.tenants.get(tenant, TenantTable.CODE_QUOTA_MB),
                 items);
     }
 

@@ -230,7 +230,7 @@ final class KeepAlive {
             return;
         }
         final int worker =
-                core.startFailures.isBackingOff(function)
+                core.startFailures.isBackingOff(function) || !core.quotas.admits(function)
                         ? NONE
                         : core.starts.choice.choose(function, Limits.ANY_ZONE);
         if (worker != NONE) {

@@ -258,7 +258,34 @@ public final class OperatorPages {
             int inFlight,
             int queued,
             long reserved,
-            int unreservedInFlight) {
+            int unreservedInFlight,
+            int memoryQuotaMb,
+            int codeQuotaMb,
+            long usedMemoryMb) {
+        /** A tenant without quotas and sandboxes. */
+        public TenantDescription(
+                final String name,
+                final int concurrencyLimit,
+                final int weight,
+                final int maxQueued,
+                final int inFlight,
+                final int queued,
+                final long reserved,
+                final int unreservedInFlight) {
+            this(
+                    name,
+                    concurrencyLimit,
+                    weight,
+                    maxQueued,
+                    inFlight,
+                    queued,
+                    reserved,
+                    unreservedInFlight,
+                    0,
+                    0,
+                    0);
+        }
+
         void digest(final StateDigest digest) {
             digest.add(name).add(concurrencyLimit).add(weight);
             digest.add(maxQueued).add(inFlight).add(queued);
@@ -276,7 +303,14 @@ public final class OperatorPages {
         void digest(final StateDigest digest) {
             super.digest(digest);
             digest.add(reason.value());
-            items.forEach(tenant -> tenant.digest(digest));
+            for (final TenantDescription tenant : items) {
+                tenant.digest(digest);
+                if (level >= 3) {
+                    digest.add(tenant.memoryQuotaMb())
+                            .add(tenant.codeQuotaMb())
+                            .add(tenant.usedMemoryMb());
+                }
+            }
             digest.add(nextCursor);
         }
 
@@ -298,6 +332,9 @@ public final class OperatorPages {
                         .queued(tenant.queued())
                         .reserved(tenant.reserved())
                         .unreservedInFlight(tenant.unreservedInFlight())
+                        .memoryQuotaMb(tenant.memoryQuotaMb())
+                        .codeQuotaMb(tenant.codeQuotaMb())
+                        .usedMemoryMb(tenant.usedMemoryMb())
                         .name(tenant.name());
             }
             return page.encodedLength();

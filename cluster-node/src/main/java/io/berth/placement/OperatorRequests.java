@@ -98,23 +98,38 @@ public final class OperatorRequests {
         }
     }
 
-    /** Sets the limits of a tenant. */
+    /** Sets the limits of a tenant. A quota of 0 is none, and a negative one stays as it is. */
     public record SetTenant(
             long sessionId,
             long correlationId,
             String tenant,
             int concurrencyLimit,
             int weight,
-            int maxQueued)
+            int maxQueued,
+            int memoryQuotaMb,
+            int codeQuotaMb)
             implements IngressMessage {
+        /** Leaves the quotas as they are. */
+        public SetTenant(
+                final long sessionId,
+                final long correlationId,
+                final String tenant,
+                final int concurrencyLimit,
+                final int weight,
+                final int maxQueued) {
+            this(sessionId, correlationId, tenant, concurrencyLimit, weight, maxQueued, -1, -1);
+        }
+
         @Override
         public void apply(final long timestampNs, final LogEntries log) {
             final StateDigest digest = log.begin(10, timestampNs);
             digest.add(sessionId).add(correlationId).add(tenant).add(concurrencyLimit).add(weight);
             digest.add(maxQueued);
+            if (log.core.state.level.isAtLeast(3)) {
+                digest.add(memoryQuotaMb).add(codeQuotaMb);
+            }
             if (!log.core.epochs.refuses(sessionId, correlationId)) {
-                log.core.operators.setTenant(
-                        sessionId, correlationId, tenant, concurrencyLimit, weight, maxQueued);
+                log.core.operators.setTenant(this);
             }
         }
     }

@@ -43,6 +43,7 @@ final class Operators {
     static final int WORKER_CPU_BYTES = 19;
 
     static final int TENANT_FIXED_BYTES = 30;
+    static final int TENANT_QUOTA_BYTES = 16;
     static final int MAX_LOOKED_AT = 1024;
     private static final int FIRST_CELL_EPOCH = 1;
 
@@ -210,33 +211,33 @@ final class Operators {
         answer(sessionId, correlationId, functionId, version, RejectReason.NONE);
     }
 
-    void setTenant(
-            final long sessionId,
-            final long correlationId,
-            final String tenant,
-            final int concurrencyLimit,
-            final int weight,
-            final int maxQueued) {
+    void setTenant(final OperatorRequests.SetTenant request) {
+        final long sessionId = request.sessionId();
+        final long correlationId = request.correlationId();
         if (isRefused(sessionId, correlationId)) {
             return;
         }
-        if (!Limits.isName(tenant, Limits.MAX_NAME_BYTES)
-                || concurrencyLimit < 0
-                || !Limits.isIn(weight, 1, Limits.MAX_WEIGHT)
-                || !Limits.isIn(maxQueued, 0, Limits.MAX_QUEUED)) {
+        if (!Limits.isName(request.tenant(), Limits.MAX_NAME_BYTES)
+                || request.concurrencyLimit() < 0
+                || !Limits.isIn(request.weight(), 1, Limits.MAX_WEIGHT)
+                || !Limits.isIn(request.maxQueued(), 0, Limits.MAX_QUEUED)) {
             answer(sessionId, correlationId, 0, 0, RejectReason.INVALID_ARGUMENT);
             return;
         }
-        final int index = core.functionService.tenantOrNew(tenant);
+        final int index = core.functionService.tenantOrNew(request.tenant());
         if (index == NONE) {
             answer(sessionId, correlationId, 0, 0, RejectReason.TOO_MANY_TENANTS);
             return;
         }
-        if (!core.limits.mayLimit(index, concurrencyLimit)) {
+        if (!core.limits.mayLimit(index, request.concurrencyLimit())) {
             answer(sessionId, correlationId, index, 0, RejectReason.RESERVED_TOO_HIGH);
             return;
         }
-        core.functionService.setLimits(index, concurrencyLimit, weight, maxQueued);
+        if (state.level.isAtLeast(3)) {
+            core.quotas.set(index, request.memoryQuotaMb(), request.codeQuotaMb());
+        }
+        core.functionService.setLimits(
+                index, request.concurrencyLimit(), request.weight(), request.maxQueued());
         answer(sessionId, correlationId, index, 0, RejectReason.NONE);
     }
 
@@ -355,7 +356,10 @@ final class Operators {
                 cursor,
                 index -> true,
                 this::describeTenant,
-                tenant -> TENANT_FIXED_BYTES + Limits.utf8Length(tenant.name()));
+                tenant ->
+                        TENANT_FIXED_BYTES
+                                + (state.level.isAtLeast(3) ? TENANT_QUOTA_BYTES : 0)
+                                + Limits.utf8Length(tenant.name()));
         send(page, sessionId, correlationId);
     }
 
@@ -370,7 +374,10 @@ final class Operators {
                 tenants.get(tenant, TenantTable.QUEUED),
                 tenants.get(tenant, TenantTable.RESERVED),
                 tenants.get(tenant, TenantTable.IN_FLIGHT)
-                        - tenants.get(tenant, TenantTable.RESERVED_IN_FLIGHT));
+                        - tenants.get(tenant, TenantTable.RESERVED_IN_FLIGHT),
+                tenants.get(tenant, TenantTable.MEMORY_QUOTA_MB),
+                tenants.get(tenant, TenantTable.CODE_QUOTA_MB),
+                tenants.get(tenant, TenantTable.USED_MB));
     }
 
     private OperatorPages.WorkerDescription describe(final int worker) {

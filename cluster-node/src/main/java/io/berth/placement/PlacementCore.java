@@ -56,6 +56,7 @@ final class PlacementCore {
     final CpuGate cpuGate = new CpuGate(this);
     final Rebalancer rebalancer = new Rebalancer(this);
     final FairShares shares = new FairShares(this);
+    final TenantQuotas quotas = new TenantQuotas(this);
     PlacementObserver observer = PlacementObserver.NONE;
 
     PlacementCore(

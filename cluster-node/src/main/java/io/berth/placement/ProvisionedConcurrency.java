@@ -385,6 +385,9 @@ final class ProvisionedConcurrency {
                 core.scheduler.wakeAt(function, state.nowNs() + untilNs);
                 return;
             }
+            if (core.quotas.allow(function, 1) == 0) {
+                return;
+            }
             final int worker = core.starts.choice.choose(function, Limits.ANY_ZONE);
             if (worker == NONE) {
                 waitForCapacity(function);

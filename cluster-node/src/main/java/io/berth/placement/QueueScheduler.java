@@ -544,10 +544,14 @@ final class QueueScheduler {
     void settle(final int function) {
         if (functions.get(function, FunctionTable.WAITS) == NOTHING) {
             refundStarts(function);
-            if (core.demand.isShortOfSlots(function)) {
+            if (core.demand.isShortOfSlots(function) || isAtQuota(function)) {
                 waitForSlot(function);
             }
         }
+    }
+
+    private boolean isAtQuota(final int function) {
+        return !core.quotas.admits(function) && core.demand.missing(function) > 0;
     }
 
     private void waitForSlot(final int function) {
@@ -564,6 +568,7 @@ final class QueueScheduler {
     void onFunctionTimer(final int function) {
         core.functionService.stopFormer(function);
         core.recalls.endUnwanted(function);
+        core.quotas.trim(function);
         mark(function);
     }
 

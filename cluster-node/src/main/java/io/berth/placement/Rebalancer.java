@@ -124,6 +124,7 @@ final class Rebalancer {
                                 + functions.get(function, FunctionTable.EVICTIONS)
                                 + functions.get(function, FunctionTable.DELETED)
                         == 0
+                && core.quotas.admits(function)
                 && core.steps.areLeft()
                 && !core.capacity.isContended()
                 && !core.startFailures.isBackingOff(function)

@@ -122,7 +122,13 @@ final class Recalls {
      */
     private boolean recallFor(final int waiting, final RejectReason limit) {
         seekFor(waiting);
-        final int booking = find(limit);
+        int booking = find(limit);
+        if (booking == NONE
+                && limit == RejectReason.NONE
+                && core.quotas.awaitsBusy(function)
+                && core.demand.missing(function) > 0) {
+            booking = find(RejectReason.TENANT_MEMORY);
+        }
         if (booking != NONE) {
             recall(booking, waiting);
         }
@@ -206,6 +212,7 @@ final class Recalls {
     private int find(final RejectReason limit) {
         final boolean isOfTenant =
                 limit == RejectReason.TENANT_CONCURRENCY
+                        || limit == RejectReason.TENANT_MEMORY
                         || limit == RejectReason.UNRESERVED_CONCURRENCY;
         if (isOfTenant) {
             return findIn(open.ofTenant, functions.get(function, FunctionTable.TENANT), limit);
@@ -249,6 +256,8 @@ final class Recalls {
                     case UNRESERVED_CONCURRENCY ->
                             !core.limits.isReserved(
                                     invocations.get(booking, InvocationTable.FUNCTION));
+                    case TENANT_MEMORY ->
+                            !sandboxes.isShared(sandbox) && !core.provisioned.isHeld(sandbox);
                     default -> true;
                 };
         return isEnough && givesWay(booking);

@@ -325,6 +325,9 @@ final class RequestHandler {
                     core.scaleUp.size(function));
             return Wait.NOT;
         }
+        if (!core.quotas.admits(function)) {
+            return waitAtQuota(client, slot, function, request);
+        }
         if (core.shares.waitsForRoom(function)
                 || core.starts.tryStart(function, request.zone)
                 || core.starts.choice.lacksOnlyStartSlot(function)) {
@@ -334,6 +337,26 @@ final class RequestHandler {
             return Wait.BRIEFLY;
         }
         rejectForCapacity(client, slot, function);
+        return Wait.NOT;
+    }
+
+    /** The call waits if an idle sandbox or a booking of its own tenant makes way. */
+    private Wait waitAtQuota(
+            final int client, final int slot, final int function, final Invoke request) {
+        if (core.quotas.makesRoomAtOnce(function)
+                || core.quotas.awaitsBusy(function)
+                        && core.recalls.mayServe(
+                                client, function, request.flags, RejectReason.TENANT_MEMORY)) {
+            return Wait.UNTIL_DEADLINE;
+        }
+        core.responses.reject(
+                client,
+                slot,
+                RejectReason.TENANT_MEMORY,
+                Limits.RETRY_CAPACITY_NS,
+                state.functions.get(function, FunctionTable.TENANT),
+                core.quotas.neededMb(function),
+                core.quotas.quotaMb(function));
         return Wait.NOT;
     }
 

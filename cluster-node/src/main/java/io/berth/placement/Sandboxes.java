@@ -85,6 +85,7 @@ final class Sandboxes {
         if (isStale(sandbox)
                 || table.get(sandbox, SandboxTable.RETIRING) == 1
                 || (isDraining && core.workerDrains.mayGo(sandbox))
+                || core.quotas.isExceeded(table.get(sandbox, SandboxTable.FUNCTION))
                 || core.keepAlive.stopsUntilExpected(sandbox)) {
             stop(sandbox);
             return;
@@ -97,6 +98,7 @@ final class Sandboxes {
             table.set(sandbox, SandboxTable.POOLED, IN_POOL);
             state.pool.addFirst(table.get(sandbox, SandboxTable.FUNCTION), sandbox);
             core.scheduler.idleAppeared();
+            core.quotas.roomAppeared(table.get(sandbox, SandboxTable.FUNCTION));
         } else if (isDraining) {
             leaveLater(sandbox);
         }
@@ -163,7 +165,7 @@ final class Sandboxes {
             return;
         }
         park(sandbox);
-        if (isStale(sandbox)) {
+        if (isStale(sandbox) || core.quotas.isExceeded(table.get(sandbox, SandboxTable.FUNCTION))) {
             stop(sandbox);
             return;
         }
@@ -314,6 +316,7 @@ final class Sandboxes {
         table.free(sandbox);
         core.scheduler.capacityFreed();
         core.scheduler.mark(function);
+        core.quotas.roomAppeared(function);
         core.functionService.retireIfEmpty(function);
         if (evictedFor != NONE) {
             core.functionService.retireIfEmpty(evictedFor);
@@ -426,6 +429,7 @@ final class Sandboxes {
             state.candidates.changed(worker);
         } else if (current == IDLE) {
             functions.add(function, FunctionTable.IDLE, by);
+            core.quotas.idleChanged(function, by);
             workers.add(worker, WorkerTable.IDLE_MB, memoryMb);
         } else if (current == BUSY) {
             functions.add(function, FunctionTable.BUSY, by);

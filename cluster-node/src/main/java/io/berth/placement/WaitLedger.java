@@ -28,7 +28,8 @@ final class WaitLedger {
                     RejectReason.FAIR_SHARE,
                     RejectReason.START_FAILED,
                     RejectReason.SCALE_UP_RATE,
-                    RejectReason.NO_LABELLED_WORKER);
+                    RejectReason.NO_LABELLED_WORKER,
+                    RejectReason.TENANT_MEMORY);
 
     private static final int LIMITS = 3;
     private static final int CPU = CAUSES.indexOf(RejectReason.NO_CPU);

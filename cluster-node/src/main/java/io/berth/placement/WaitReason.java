@@ -34,6 +34,7 @@ final class WaitReason {
     boolean isFull(final int invocation) {
         final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
         return core.limits.blocking(function) != RejectReason.NONE
+                || !core.quotas.admits(function)
                 || causeOf(function) == RejectReason.NO_CAPACITY;
     }
 
@@ -57,6 +58,9 @@ final class WaitReason {
         }
         if (core.scaleUp.untilNextNs(function) > 0) {
             return RejectReason.SCALE_UP_RATE;
+        }
+        if (!core.quotas.admits(function)) {
+            return RejectReason.TENANT_MEMORY;
         }
         if (!state.isLabelCarried(function)) {
             return RejectReason.NO_LABELLED_WORKER;
@@ -126,6 +130,9 @@ final class WaitReason {
         if (core.scaleUp.untilNextNs(function) > 0) {
             return RejectReason.SCALE_UP_RATE;
         }
+        if (!core.quotas.admits(function)) {
+            return RejectReason.TENANT_MEMORY;
+        }
         if (!state.isLabelCarried(function)) {
             return RejectReason.NO_LABELLED_WORKER;
         }
@@ -151,6 +158,7 @@ final class WaitReason {
             case NO_LABELLED_WORKER:
                 return state.functionId(function);
             case FAIR_SHARE:
+            case TENANT_MEMORY:
                 return functions.get(function, FunctionTable.TENANT);
             default:
                 return core.limits.owner(function, cause);
@@ -170,6 +178,8 @@ final class WaitReason {
                 return functions.get(function, FunctionTable.FAILED_STARTS);
             case SCALE_UP_RATE:
                 return core.scaleUp.started(function);
+            case TENANT_MEMORY:
+                return core.quotas.neededMb(function);
             case NO_CAPACITY:
                 return functions.get(function, FunctionTable.MEMORY_MB);
             default:
@@ -188,6 +198,8 @@ final class WaitReason {
         switch (cause) {
             case SCALE_UP_RATE:
                 return core.scaleUp.size(function);
+            case TENANT_MEMORY:
+                return core.quotas.quotaMb(function);
             case NO_CAPACITY:
                 return state.candidates.mostFreeMb();
             default:

@@ -69,6 +69,7 @@ final class WorkConservation {
                         && !core.startFailures.isBackingOff(function)
                         && core.demand.expectedFree(function, missing) < missing
                         && core.scaleUp.untilNextNs(function) == 0
+                        && core.quotas.admits(function)
                         && core.starts.choice.fitsAnywhere(function);
         return isStartable ? "its head waits though a worker has room for a start" : null;
     }

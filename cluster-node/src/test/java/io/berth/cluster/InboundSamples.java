@@ -363,6 +363,8 @@ final class InboundSamples {
                                 .concurrencyLimit(2)
                                 .weight(3)
                                 .maxQueued(4)
+                                .memoryQuotaMb(5)
+                                .codeQuotaMb(6)
                                 .tenant("tenant")));
         addQueries(samples);
     }

@@ -212,7 +212,7 @@ class IngressAdapterTest {
 
     @Test
     void shouldPassTheValuesOfOperatorsOnAsTheyAre() {
-        assertCommand("setTenant", "setTenant[11, 22, 1, tenant, 2, 3, 4]");
+        assertCommand("setTenant", "setTenant[11, 22, 1, tenant, 2, 3, 4, 5, 6]");
         assertCommand(
                 "setPolicy",
                 "setPolicy[11, 22, 1, PolicySettings[placement=LEAST_LOADED,"

@@ -45,6 +45,7 @@ class CodeRoutesTest {
     private final List<ControlServer> servers = new ArrayList<>();
     private final List<CodeStore> stores = new ArrayList<>();
     private TestCell cell;
+    private volatile long quotaMb;
 
     private void serve(final int nodes, final AccessList keys) throws IOException {
         cell = new TestCell(dir, nodes);
@@ -59,7 +60,7 @@ class CodeRoutesTest {
                             System::nanoTime,
                             line -> {}));
             servers.add(new ControlServer(node, line -> {}, null));
-            new CodeRoutes(node, stores.get(id)).addTo(servers.get(id));
+            new CodeRoutes(node, stores.get(id), tenant -> quotaMb).addTo(servers.get(id));
             final NodeAccess access = new NodeAccess(node, line -> {});
             access.view().list(keys);
             access.keep(keys);
@@ -176,7 +177,7 @@ class CodeRoutesTest {
                     .route(
                             path,
                             request -> {
-                                new CodeRoutes(cell.configuration(0), stores.get(0))
+                                new CodeRoutes(cell.configuration(0), stores.get(0), tenant -> 0)
                                         .addTo(servers.get(0));
                                 throw new ControlException(ControlException.BUSY, "not yet");
                             });
@@ -192,5 +193,26 @@ class CodeRoutesTest {
 
             assertThrows(IOException.class, () -> channel.open("/any", new byte[16 << 20], 100));
         }
+    }
+
+    @Test
+    void shouldRefuseCodeButNotSettingsAboveTheQuotaOfItsTenant() throws IOException {
+        serve(3, AccessList.OPEN);
+        quotaMb = 1;
+        final byte[] noise = new byte[1_200_000];
+        new Random(1).nextBytes(noise);
+        final Archive archive =
+                new SourceTree(Files.write(dir.resolve("noise"), noise)).pack(dir.resolve("zip"));
+
+        final ControlException refusal =
+                assertThrows(ControlException.class, () -> as(null).put("shop", archive));
+        assertEquals(ControlException.FULL, refusal.status());
+        assertTrue(refusal.getMessage().contains("its quota of 1 MB"), refusal.getMessage());
+        assertEquals(List.of(), CodeStore.filesOf(cell.configuration(0).nodeDir()));
+
+        quotaMb = 2;
+        as(null).put("shop", archive);
+        quotaMb = 1;
+        assertEquals(KEY.digest(), as(null).put("shop", DOCUMENT));
     }
 }

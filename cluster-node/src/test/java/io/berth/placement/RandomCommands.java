@@ -88,7 +88,7 @@ final class RandomCommands {
     private final RandomDrains drains;
     private final RandomEpochs epochs;
     private final InsaneCommands insane;
-    private long timestampNs = 77_000 * MS;
+    long timestampNs = 77_000 * MS;
     private long term = 1;
     private int cellEpoch = 1;
     private boolean isInitialised;

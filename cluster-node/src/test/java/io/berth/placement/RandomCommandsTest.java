@@ -30,6 +30,9 @@ class RandomCommandsTest {
     /** Null: no sandbox is shared. */
     private RandomSharing sharing;
 
+    /** Null: no tenant has a quota. */
+    private RandomQuotas quotas;
+
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8, 12, 13, 14, 15, 18})
     void shouldKeepInvariantsAndDecideAlikeAfterALoad(final long seed) {
@@ -64,6 +67,15 @@ class RandomCommandsTest {
         assertTrue(holds > 100, holds + " commands left a function waiting for CPU");
     }
 
+    @Test
+    void shouldKeepInvariantsAndDecideAlikeWhereTenantsHaveQuotas() {
+        quotas = new RandomQuotas();
+        for (long seed = 1; seed <= Long.getLong("berth.seeds", 4); seed++) {
+            run(seed, seed % 2 == 0);
+        }
+        assertTrue(quotas.reached > 100, quotas.reached + " commands left a tenant at its quota");
+    }
+
     private static boolean isAnyHeld(final PlacementStateMachine machine) {
         final FunctionTable functions = machine.state().functions;
         return IntStream.range(0, functions.highWater())
@@ -92,6 +104,9 @@ class RandomCommandsTest {
                 command.on(sharing.before(first));
                 command.on(sharing.before(second));
                 sharing.hear(firstOut);
+            }
+            if (quotas != null) {
+                quotas.between(first, second, commands.timestampNs);
             }
             final String where = "seed " + seed + ", command " + i + " " + command;
             assertNull(first.brokenInvariant(), where);

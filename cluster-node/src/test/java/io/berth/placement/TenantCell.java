@@ -57,6 +57,12 @@ final class TenantCell {
                 cell.nowNs, new SetTenant(Cell.ADMIN, 8, tenant, 1_000, weight, 1_000));
     }
 
+    void quota(final String tenant, final int memoryMb) {
+        cell.machine.receive(
+                cell.nowNs, new SetTenant(Cell.ADMIN, 8, tenant, 1_000, 1, 1_000, memoryMb, -1));
+        cell.check();
+    }
+
     /** Makes calls that run until the test ends them. */
     void call(final long function, final int times) {
         for (int i = 0; i < times; i++) {

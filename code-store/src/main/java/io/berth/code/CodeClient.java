@@ -78,6 +78,7 @@ public final class CodeClient implements CodeSource {
         new MajorityUpload(
                         code,
                         document.length,
+                        true,
                         () -> new ByteArrayInputStream(document),
                         this::learn)
                 .run(known());
@@ -89,6 +90,7 @@ public final class CodeClient implements CodeSource {
         new MajorityUpload(
                         new CodeKey(tenant, archive.digest()),
                         archive.bytes(),
+                        false,
                         () -> Files.newInputStream(archive.file()),
                         this::learn)
                 .run(known());

@@ -22,9 +22,12 @@ public record CodeKey(String tenant, String digest) {
 
     /** Safe in a path whatever the tenant is called. */
     public String fileName() {
-        return Sha256.of(tenant.getBytes(StandardCharsets.UTF_8)).substring(0, TENANT_DIGITS)
-                + '-'
-                + digest;
+        return tenantPrefix() + digest;
+    }
+
+    /** What the names of all files of the tenant begin with. */
+    String tenantPrefix() {
+        return Sha256.of(tenant.getBytes(StandardCharsets.UTF_8)).substring(0, TENANT_DIGITS) + '-';
     }
 
     public static boolean isFileName(final String name) {

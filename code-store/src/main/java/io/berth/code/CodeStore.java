@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The code on one node's disk, within a bound. A file gets its name when it is whole, checked and
@@ -112,12 +113,18 @@ public final class CodeStore {
      * @return the number of its upload; 0: it is here, and counts as new.
      */
     public long offer(final CodeKey key, final long length) throws IOException {
+        return offer(key, length, CodeQuota.NONE);
+    }
+
+    /** The same within the quota of the file's tenant. */
+    public long offer(final CodeKey key, final long length, final CodeQuota quota)
+            throws IOException {
         if (length < 0) {
             throw new IOException("a length starts at 0");
         }
         Archive.checkZipped(length);
         final Stored stored = use(key);
-        return stored != null && check(stored) ? 0 : begin(key, length);
+        return stored != null && check(stored) ? 0 : beginWithin(quota, key, length);
     }
 
     /**
@@ -333,6 +340,44 @@ public final class CodeStore {
             final Stored stored = unused.next();
             delete(stored.path);
             held -= counted(stored.length);
+        }
+    }
+
+    private synchronized long beginWithin(
+            final CodeQuota quota, final CodeKey key, final long length) throws IOException {
+        if (quota.megabytes() > 0) {
+            makeRoomWithin(quota, key, length);
+        }
+        return begin(key, length);
+    }
+
+    /** Deletes the tenant's unused files if that lets the new one fit, and otherwise refuses it. */
+    private void makeRoomWithin(final CodeQuota quota, final CodeKey key, final long length)
+            throws IOException {
+        final String prefix = key.tenantPrefix();
+        final Predicate<Stored> isOwn =
+                stored -> stored.path.getFileName().toString().startsWith(prefix);
+        // An upload of the same file that is repeated counts once.
+        long held =
+                uploads.values().stream()
+                                .filter(
+                                        one ->
+                                                one.key().tenant().equals(key.tenant())
+                                                        && !one.key().equals(key))
+                                .mapToLong(one -> counted(one.length()))
+                                .sum()
+                        + files().values().stream()
+                                .filter(isOwn)
+                                .mapToLong(stored -> counted(stored.length))
+                                .sum();
+        final List<Stored> unused = unusedFor(SHORT_GRACE_NS).stream().filter(isOwn).toList();
+        final long inUse = held - unused.stream().mapToLong(stored -> counted(stored.length)).sum();
+        if (!quota.allows(inUse + counted(length))) {
+            throw quota.refusal(key.tenant(), inUse, counted(length));
+        }
+        for (int i = 0; !quota.allows(held + counted(length)); i++) {
+            delete(unused.get(i).path);
+            held -= counted(unused.get(i).length);
         }
     }
 

@@ -26,6 +26,7 @@ final class MajorityUpload {
 
     private final CodeKey code;
     private final long length;
+    private final boolean isDocument;
     private final Content content;
     private final Function<String, List<ControlChannel>> learn;
 
@@ -48,10 +49,12 @@ final class MajorityUpload {
     MajorityUpload(
             final CodeKey code,
             final long length,
+            final boolean isDocument,
             final Content content,
             final Function<String, List<ControlChannel>> learn) {
         this.code = code;
         this.length = length;
+        this.isDocument = isDocument;
         this.content = content;
         this.learn = learn;
     }
@@ -121,7 +124,13 @@ final class MajorityUpload {
     private void send(final ControlChannel node) throws IOException {
         try (InputStream in = content.open()) {
             final long upload =
-                    ask(node, request(CodeClient.OFFER) + "&length=" + length, null)
+                    ask(
+                                    node,
+                                    request(CodeClient.OFFER)
+                                            + "&length="
+                                            + length
+                                            + (isDocument ? "&document=1" : ""),
+                                    null)
                             .number("upload");
             boolean isStored = upload == 0;
             for (long offset = 0; !isStored; offset += PIECE_BYTES) {

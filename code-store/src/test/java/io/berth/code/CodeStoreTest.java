@@ -150,4 +150,26 @@ class CodeStoreTest {
         Files.writeString(file(put((byte) 1)), "rot");
         assertTrue(CodeKey.isIntact(file(put((byte) 1))), "deploying again mends it");
     }
+
+    @Test
+    void shouldCountATenantsFilesAndUploadsAgainstItsQuota() throws IOException {
+        store = new CodeStore(dir.resolve("code"), 1L << 30, () -> spare, () -> nowNs, said::add);
+        final CodeQuota quota = new CodeQuota(1, false);
+        final int allButOneFile = (1 << 20) - (32 << 10);
+        final CodeKey used = put((byte) 1);
+        final CodeKey unused = put((byte) 2);
+        final CodeKey foreign = new CodeKey("other", used.digest());
+        store.write(foreign, store.offer(foreign, 1), 0, new byte[] {1});
+        assertThrows(ControlException.class, () -> store.offer(key(), allButOneFile, quota));
+
+        after(CodeStore.SHORT_GRACE_NS, used);
+        assertThrows(ControlException.class, () -> store.offer(key(), allButOneFile + 1, quota));
+        assertHolds(used, unused, foreign);
+        store.offer(key(), allButOneFile, quota);
+
+        assertFalse(store.has(unused));
+        assertTrue(store.has(foreign));
+        assertThrows(ControlException.class, () -> store.offer(key((byte) 3), 1, quota));
+        assertEquals(0, store.offer(used, 1, quota));
+    }
 }

@@ -88,7 +88,9 @@ public enum EndReason {
     /** As a cause: the CPUs of all eligible workers are saturated. */
     NO_CPU,
     /** As a cause: the workers that have memory for the function are busy with other starts. */
-    NO_START_SLOT;
+    NO_START_SLOT,
+    /** Another sandbox would exceed the memory quota of the tenant. */
+    TENANT_MEMORY;
 
     private static final EndReason[] BY_REJECT_CODE = new EndReason[256];
 

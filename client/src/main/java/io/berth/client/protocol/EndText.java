@@ -99,6 +99,13 @@ public final class EndText {
             case FUNCTION_CONCURRENCY ->
                     "function " + function + " has " + of + " reserved in flight";
             case FUNCTION_DISABLED -> "function " + function + " is switched off";
+            case TENANT_MEMORY ->
+                    tenant
+                            + " would have "
+                            + rejection.limitCurrent()
+                            + " MB of sandboxes with one more, and its memory quota is "
+                            + rejection.limitAllowed()
+                            + " MB";
             case QUEUE_FULL -> "function " + function + " has " + of + " waiting";
             case TENANT_QUEUE_FULL -> tenant + " has " + of + " waiting";
             case SCALE_UP_RATE ->

@@ -301,6 +301,11 @@ public final class FunctionTable extends RecordTable {
     /** The cluster time before which no sandbox is started to move it. */
     public static final LongColumn MOVE_AT_NS = ROW.word("moveAtNs");
 
+    /** Its neighbours in {@link PlacementState#idleFunctions}. */
+    static final IntColumn IDLE_PREVIOUS = ROW.index("idlePrevious");
+
+    static final IntColumn IDLE_NEXT = ROW.index("idleNext");
+
     FunctionTable() {
         super(ROW);
     }

@@ -91,6 +91,17 @@ public final class PlacementState {
     public final CapacityWaiters capacityWaiters = new CapacityWaiters(this);
     public final TenantQueue tenantQueue = new TenantQueue(this);
     public final TenantMemory tenantMemory = new TenantMemory(tenants);
+
+    /** For each tenant with a memory quota, its functions that have idle sandboxes. */
+    public final IndexList idleFunctions =
+            new IndexList(
+                    tenants,
+                    TenantTable.IDLE_HEAD,
+                    TenantTable.IDLE_TAIL,
+                    functions,
+                    FunctionTable.IDLE_PREVIOUS,
+                    FunctionTable.IDLE_NEXT);
+
     public final OpenBookings openBookings = new OpenBookings(this);
     public final VersionIndex versions = new VersionIndex(this);
     public final IndexList workerSandboxes =

@@ -21,6 +21,12 @@ public final class TenantMemory {
      * A sandbox of the tenant enters the state, or leaves it if its memory is given as negative.
      */
     public void count(final int tenant, final int sandboxState, final int memoryMb) {
+        tenants.add(tenant, TenantTable.USED_MB, memoryMb);
+        if (sandboxState == SandboxTable.IDLE) {
+            tenants.add(tenant, TenantTable.IDLE_MB, memoryMb);
+        } else if (sandboxState == SandboxTable.STOPPING) {
+            tenants.add(tenant, TenantTable.STOPPING_MB, memoryMb);
+        }
         if (isHeld(sandboxState)) {
             tenants.add(tenant, TenantTable.HELD_MB, memoryMb);
             recount(tenant);

@@ -1,6 +1,7 @@
 package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.TenantEncoder;
+import io.berth.schemas.snapshot.TenantQuotasEncoder;
 
 /** Tenants and their concurrency. */
 public final class TenantTable extends RecordTable {
@@ -126,6 +127,30 @@ public final class TenantTable extends RecordTable {
 
     /** Its weight while it has a sandbox or a waiting call, otherwise 0. */
     static final IntColumn ACTIVE_WEIGHT = ROW.bits(21);
+
+    /** Memory of its sandboxes in any state. */
+    public static final LongColumn USED_MB = ROW.word();
+
+    /** Memory of its idle sandboxes. */
+    public static final LongColumn IDLE_MB = ROW.word();
+
+    /** Memory of its stopping sandboxes. */
+    public static final LongColumn STOPPING_MB = ROW.word();
+
+    static {
+        ROW.sinceLevel(3, new TenantQuotasEncoder());
+    }
+
+    /** The most that {@link #USED_MB} may reach by a start; 0 if it has no quota. */
+    public static final IntColumn MEMORY_QUOTA_MB = ROW.int32("memoryQuotaMb");
+
+    /** The most code that nodes store for it; 0 if it has no quota. */
+    public static final IntColumn CODE_QUOTA_MB = ROW.int32("codeQuotaMb");
+
+    /** The ends of its {@link PlacementState#idleFunctions}. */
+    static final IntColumn IDLE_HEAD = ROW.index("idleHead");
+
+    static final IntColumn IDLE_TAIL = ROW.index("idleTail");
 
     TenantTable() {
         super(ROW);

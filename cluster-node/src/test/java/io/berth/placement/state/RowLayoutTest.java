@@ -207,6 +207,6 @@ class RowLayoutTest {
     void shouldKeepRowsSmall() {
         assertTrue(new SandboxTable().rowBytes() <= 80);
         assertTrue(new HistogramTable().rowBytes() <= 496);
-        assertTrue(new FunctionTable().rowBytes() <= 352);
+        assertTrue(new FunctionTable().rowBytes() <= 360);
     }
 }

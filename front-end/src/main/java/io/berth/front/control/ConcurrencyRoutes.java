@@ -216,7 +216,9 @@ final class ConcurrencyRoutes {
                 usage.concurrencyLimit() < 0 ? DEFAULT_CONCURRENCY : usage.concurrencyLimit();
         final ObjectNode answer = Json.object();
         answer.putObject("AccountLimit")
-                .put("TotalCodeSize", LAMBDAS_CODE_BYTES)
+                .put(
+                        "TotalCodeSize",
+                        usage.codeQuotaMb() > 0 ? usage.codeQuotaMb() << 20 : LAMBDAS_CODE_BYTES)
                 .put("CodeSizeUnzipped", Archive.MOST_UNPACKED_BYTES)
                 .put("CodeSizeZipped", Archive.MOST_BYTES)
                 .put("ConcurrentExecutions", limit)

@@ -33,12 +33,17 @@ final class FunctionLists {
     /**
      * @param concurrencyLimit -1 if the cluster does not know the tenant yet.
      */
-    record Usage(long concurrencyLimit, long reserved, long functions, long codeBytes) {}
+    record Usage(
+            long concurrencyLimit,
+            long reserved,
+            long codeQuotaMb,
+            long functions,
+            long codeBytes) {}
 
     /** The response of a node to {@code /functions}. */
     record Page(Listing listing, Map<String, Long> archiveBytes) {}
 
-    record Listing(long concurrencyLimit, long reserved, List<Item> items) {}
+    record Listing(long concurrencyLimit, long reserved, long codeQuotaMb, List<Item> items) {}
 
     record Item(
             String name,
@@ -139,7 +144,11 @@ final class FunctionLists {
             }
             if (page.listing.items.isEmpty()) {
                 return new Usage(
-                        page.listing.concurrencyLimit, page.listing.reserved, functions, codeBytes);
+                        page.listing.concurrencyLimit,
+                        page.listing.reserved,
+                        page.listing.codeQuotaMb,
+                        functions,
+                        codeBytes);
             }
         }
     }
@@ -208,6 +217,7 @@ final class FunctionLists {
         return new Usage(
                 tenant == null ? -1 : tenant.concurrencyLimit(),
                 tenant == null ? 0 : tenant.reserved(),
+                tenant == null ? 0 : tenant.quotas().codeMb(),
                 functions.stream().filter(one -> !one.name().contains(":")).count(),
                 functions.stream().mapToLong(this::codeSize).sum());
     }

@@ -39,6 +39,7 @@ public final class Outcomes {
             case TENANT_CONCURRENCY,
                     UNRESERVED_CONCURRENCY,
                     TENANT_QUEUE_FULL,
+                    TENANT_MEMORY,
                     FAIR_SHARE,
                     NO_CAPACITY,
                     TOO_MANY_SANDBOXES,

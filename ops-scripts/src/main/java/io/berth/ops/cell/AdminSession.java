@@ -20,6 +20,7 @@ import io.berth.client.PolicyInfo;
 import io.berth.client.PolicySettings;
 import io.berth.client.StorageSettings;
 import io.berth.client.TenantInfo;
+import io.berth.client.TenantQuotas;
 import io.berth.client.WorkerInfo;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
@@ -293,6 +294,18 @@ public class AdminSession implements AutoCloseable {
         order(
                 "set tenant " + tenant,
                 () -> client.setTenant(tenant, concurrencyLimit, weight, maxQueued));
+    }
+
+    /** The same with its quotas. */
+    public void setTenant(
+            final String tenant,
+            final long concurrencyLimit,
+            final int weight,
+            final long maxQueued,
+            final TenantQuotas quotas) {
+        order(
+                "set tenant " + tenant,
+                () -> client.setTenant(tenant, concurrencyLimit, weight, maxQueued, quotas));
     }
 
     /** Every tenant. */

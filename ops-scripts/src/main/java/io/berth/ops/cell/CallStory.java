@@ -358,6 +358,8 @@ public final class CallStory {
                     "a higher limit of the tenant: see 'berth tenants set --help'";
             case FUNCTION_CONCURRENCY, FUNCTION_DISABLED ->
                     "a higher reserved concurrency: see 'berth functions set --help'";
+            case TENANT_MEMORY ->
+                    "a higher memory quota of the tenant, or less memory for the function: see 'berth tenants set --help'";
             case QUEUE_FULL -> "a longer queue of the function: see 'berth functions set --help'";
             case SCALE_UP_RATE ->
                     "provisioned sandboxes, or a higher scale-up rate: see 'berth functions set --help'";

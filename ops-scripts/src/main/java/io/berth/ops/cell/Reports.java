@@ -128,6 +128,11 @@ public final class Reports {
         map.put("weight", tenant.weight());
         map.put("queued", tenant.queued());
         map.put("maxQueued", tenant.maxQueued());
+        map.put("usedMemoryMb", tenant.usedMemoryMb());
+        map.put(
+                "memoryQuotaMb",
+                tenant.quotas().memoryMb() == 0 ? null : tenant.quotas().memoryMb());
+        map.put("codeQuotaMb", tenant.quotas().codeMb() == 0 ? null : tenant.quotas().codeMb());
         return map;
     }
 

@@ -30,7 +30,8 @@ final class SettingChanges {
                     "bookingsAllowed");
 
     /** The same of a tenant. */
-    static final List<String> TENANT = List.of("concurrencyLimit", "weight", "maxQueued");
+    static final List<String> TENANT =
+            List.of("concurrencyLimit", "weight", "maxQueued", "memoryQuotaMb", "codeQuotaMb");
 
     private static final int DIGITS_SHOWN = 12;
 

@@ -1,6 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.client.TenantInfo;
+import io.berth.client.TenantQuotas;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
@@ -18,6 +19,10 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({TenantsCommand.ListCommand.class, TenantsCommand.SetCommand.class, HelpCommand.class})
 public final class TenantsCommand {
+    private static String quotaText(final long megabytes) {
+        return megabytes == 0 ? "none" : megabytes + " MB";
+    }
+
     /** {@code berth tenants list}. */
     @Command(
             name = "list",
@@ -35,16 +40,22 @@ public final class TenantsCommand {
         }
 
         private void print(final List<TenantInfo> tenants) {
-            TextTable.of(tenants)
-                    .column("TENANT", TenantInfo::name)
-                    .column("CONCURRENCY", TenantInfo::concurrencyLimit)
-                    .column("IN FLIGHT", TenantInfo::inFlight)
-                    .column("RESERVED", TenantInfo::reserved)
-                    .column("UNRESERVED IN FLIGHT", TenantInfo::unreservedInFlight)
-                    .column("WEIGHT", TenantInfo::weight)
-                    .column("QUEUED", TenantInfo::queued)
-                    .column("MAX QUEUED", TenantInfo::maxQueued)
-                    .print(out);
+            final TextTable<TenantInfo> table =
+                    TextTable.of(tenants)
+                            .column("TENANT", TenantInfo::name)
+                            .column("CONCURRENCY", TenantInfo::concurrencyLimit)
+                            .column("IN FLIGHT", TenantInfo::inFlight)
+                            .column("RESERVED", TenantInfo::reserved)
+                            .column("UNRESERVED IN FLIGHT", TenantInfo::unreservedInFlight)
+                            .column("WEIGHT", TenantInfo::weight)
+                            .column("QUEUED", TenantInfo::queued)
+                            .column("MAX QUEUED", TenantInfo::maxQueued);
+            if (tenants.stream().anyMatch(tenant -> !tenant.quotas().equals(TenantQuotas.NONE))) {
+                table.column("MEMORY", tenant -> tenant.usedMemoryMb() + " MB")
+                        .column("MEMORY QUOTA", tenant -> quotaText(tenant.quotas().memoryMb()))
+                        .column("CODE QUOTA", tenant -> quotaText(tenant.quotas().codeMb()));
+            }
+            table.print(out);
             tenants.forEach(tenant -> Names.warnOfTenant(output, tenant.name()));
         }
     }
@@ -78,15 +89,35 @@ public final class TenantsCommand {
                         "Most invocations that wait over all its functions (new tenants: 100000).")
         private Long maxQueued;
 
+        @Option(
+                names = "--memory-quota",
+                paramLabel = "MB",
+                description =
+                        "Most memory of all its sandboxes together; 0 removes the quota (new tenants: none).")
+        private Long memoryQuotaMb;
+
+        @Option(
+                names = "--code-quota",
+                paramLabel = "MB",
+                description =
+                        "Most code that the nodes store for it; 0 removes the quota (new tenants: none).")
+        private Long codeQuotaMb;
+
+        private boolean setsQuota() {
+            return memoryQuotaMb != null || codeQuotaMb != null;
+        }
+
         @Override
         void check() {
             Names.check("TENANT", name);
             Checks.check(
-                    concurrency != null || weight != null || maxQueued != null,
+                    concurrency != null || weight != null || maxQueued != null || setsQuota(),
                     "nothing to set: give --concurrency, --weight or --max-queued");
             Checks.range("--concurrency", concurrency, 0, Integer.MAX_VALUE);
             Checks.range("--weight", weight, 1, 10_000);
             Checks.range("--max-queued", maxQueued, 0, 1 << 20);
+            Checks.range("--memory-quota", memoryQuotaMb, 0, Integer.MAX_VALUE);
+            Checks.range("--code-quota", codeQuotaMb, 0, Integer.MAX_VALUE);
         }
 
         @Override
@@ -94,20 +125,39 @@ public final class TenantsCommand {
             final TenantInfo known = find(cell);
             final TenantInfo base =
                     known == null ? new TenantInfo(name, 1_000, 1, 100_000, 0, 0, 0, 0) : known;
-            cell.setTenant(
-                    name,
-                    concurrency == null ? base.concurrencyLimit() : concurrency,
-                    weight == null ? base.weight() : weight,
-                    maxQueued == null ? base.maxQueued() : maxQueued);
+            change(cell, base);
             final TenantInfo tenant = find(cell);
             out.printf(
                     "tenant %s: concurrency %d, weight %d, at most %d waiting%n",
                     name, tenant.concurrencyLimit(), tenant.weight(), tenant.maxQueued());
+            if (!tenant.quotas().equals(TenantQuotas.NONE)) {
+                out.printf(
+                        "quotas: memory %s, code %s%n",
+                        quotaText(tenant.quotas().memoryMb()), quotaText(tenant.quotas().codeMb()));
+            }
             if (known != null) {
                 SettingChanges.between(Reports.of(known), Reports.of(tenant), SettingChanges.TENANT)
                         .forEach(out::println);
             }
             return Reports.of(tenant);
+        }
+
+        private void change(final AdminSession cell, final TenantInfo base) {
+            final long newLimit = concurrency == null ? base.concurrencyLimit() : concurrency;
+            final int newWeight = weight == null ? base.weight() : weight;
+            final long newQueue = maxQueued == null ? base.maxQueued() : maxQueued;
+            if (setsQuota()) {
+                cell.setTenant(
+                        name,
+                        newLimit,
+                        newWeight,
+                        newQueue,
+                        new TenantQuotas(
+                                memoryQuotaMb == null ? base.quotas().memoryMb() : memoryQuotaMb,
+                                codeQuotaMb == null ? base.quotas().codeMb() : codeQuotaMb));
+            } else {
+                cell.setTenant(name, newLimit, newWeight, newQueue);
+            }
         }
 
         private TenantInfo find(final AdminSession cell) {

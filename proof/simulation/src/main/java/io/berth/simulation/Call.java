@@ -12,6 +12,7 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -122,7 +123,7 @@ public final class Call {
         private static Constructor<?> constructorOf(final Class<?> message) {
             return Arrays.stream(message.getConstructors())
                     .filter(one -> message.isRecord() || one.getParameterCount() == 0)
-                    .findFirst()
+                    .max(Comparator.comparingInt(Constructor::getParameterCount))
                     .orElseThrow();
         }
 

@@ -23,6 +23,7 @@ final class Checker implements EntryObserver {
     private final KnownFleet fleet;
     private final OrderChecker order;
     private final ConservationChecker conservation;
+    private final QuotaChecker quotas;
     private final KeepAliveChecker keep;
     private final FairnessChecker fairness;
     private final DescriptionChecker descriptions;
@@ -46,6 +47,7 @@ final class Checker implements EntryObserver {
         fleet = cell.fleet;
         order = new OrderChecker(limits);
         conservation = new ConservationChecker(limits, fleet);
+        quotas = new QuotaChecker(limits);
         keep = new KeepAliveChecker(limits, fleet);
         fairness = new FairnessChecker(limits);
         descriptions = new DescriptionChecker(limits, fleet);
@@ -149,6 +151,7 @@ final class Checker implements EntryObserver {
         cell.answers.onStep(step);
         order.onStep(step);
         conservation.onStep(step);
+        quotas.onStep(step);
         keep.onStep(step);
         descriptions.onStep(step);
         bookings.onStep(step);

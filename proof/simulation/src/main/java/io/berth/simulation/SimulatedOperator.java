@@ -310,6 +310,12 @@ final class SimulatedOperator extends SimulatedProcess {
     }
 
     void setTenant(final String tenant, final Workload.TenantLimits limits) {
+        setTenant(tenant, limits, -1);
+    }
+
+    /** A negative quota stays as it is. */
+    void setTenant(
+            final String tenant, final Workload.TenantLimits limits, final int memoryQuotaMb) {
         send(
                 log ->
                         log.receive(
@@ -320,7 +326,9 @@ final class SimulatedOperator extends SimulatedProcess {
                                         tenant,
                                         limits.concurrency(),
                                         limits.weight(),
-                                        limits.maxQueued())));
+                                        limits.maxQueued(),
+                                        memoryQuotaMb,
+                                        -1)));
     }
 
     private void prepare() {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Directed histories in which two tenants compete for the memory of one worker (rule 60). */
+/** Directed histories about the fair shares and memory quotas of tenants (rules 60 and 61). */
 final class TenantScenarios {
     static final Map<String, Consumer<TenantScenarios>> ALL =
             new TreeMap<>(
@@ -24,6 +24,10 @@ final class TenantScenarios {
                             Map.entry(
                                     "a burst beside overlapping calls",
                                     TenantScenarios::overlapping),
+                            Map.entry("a burst at a memory quota", TenantScenarios::quota),
+                            Map.entry(
+                                    "a booking that fills a memory quota",
+                                    TenantScenarios::bookedQuota),
                             Map.entry("a cold tenant during a burst", TenantScenarios::cold),
                             Map.entry(
                                     "a burst beside a tenant that has stopped",
@@ -31,6 +35,9 @@ final class TenantScenarios {
                             Map.entry(
                                     "a function that needs a whole worker",
                                     TenantScenarios::wholeWorker)));
+
+    /** Another function of the same tenant as {@link LoadScene#FUNCTION}. */
+    private static final String SIBLING = "f3";
 
     private static final int WORKER_MB = 4_096;
     private static final int QUARTER_MB = WORKER_MB / 4;
@@ -158,5 +165,35 @@ final class TenantScenarios {
         scene.keepBusy(0, FUNCTION, 6, 500 * MS);
         expectRuns(
                 scene.call(1, OTHER), 2 * SECOND, "a large function starves beside kept sandboxes");
+    }
+
+    private void limitMemory(final int quotaMb) {
+        scene.world.operator.setTenant(
+                World.tenantOf(FUNCTION), new Workload.TenantLimits(100, 1, 100), quotaMb);
+        scene.pass(100 * MS);
+    }
+
+    private void quota() {
+        begin(false);
+        create(SIBLING, 2 * QUARTER_MB, 20 * MS);
+        limitMemory(2 * QUARTER_MB);
+        scene.keepBusy(0, FUNCTION, 6, 500 * MS);
+        scene.expectAllRan();
+        scene.pass(100 * MS);
+        expectRuns(scene.call(0, SIBLING), 500 * MS, "idle sandboxes keep a call from the quota");
+        scene.pass(200 * MS);
+        limitMemory(QUARTER_MB);
+        scene.expectWithin(
+                500 * MS,
+                () -> scene.sandboxes() == 0,
+                "idle sandboxes stay above a lowered quota");
+    }
+
+    private void bookedQuota() {
+        begin(true);
+        create(SIBLING, QUARTER_MB, 20 * MS);
+        limitMemory(QUARTER_MB);
+        scene.keepBusy(0, FUNCTION, 1, 500 * MS);
+        expectRuns(scene.call(1, SIBLING), 500 * MS, "a booking keeps a call from the quota");
     }
 }

@@ -136,8 +136,12 @@ class OperatorCommandsTest {
 
     private void setLimitsAndPolicy(final String dir) throws IOException {
         berth(0, "tenants", "set", "shop", "--concurrency", "102", "--weight", "3", "--dir", dir);
+        berth(0, "tenants", "set", "shop", "--memory-quota", "65536", "--dir", dir);
+        berth(0, "tenants", "set", "shop", "--code-quota", "500", "--dir", dir);
         final JsonNode tenant =
                 withJson(0, "tenants", "set", "shop", "--max-queued", "7", "--dir", dir);
+        assertEquals(65_536, tenant.get("memoryQuotaMb").asInt());
+        assertEquals(500, tenant.get("codeQuotaMb").asInt());
         assertEquals(102, tenant.get("concurrencyLimit").asInt(), "what is not given stays");
         assertEquals(3, tenant.get("weight").asInt());
         assertEquals(7, tenant.get("maxQueued").asInt());

@@ -88,6 +88,8 @@ final class DecisionSetup {
                                 .concurrencyLimit(CONCURRENCY)
                                 .weight(1)
                                 .maxQueued(CONCURRENCY)
+                                .memoryQuotaMb(0)
+                                .codeQuotaMb(0)
                                 .tenant(TENANT)
                                 .encodedLength());
         final CreateFunctionEncoder function = new CreateFunctionEncoder();

@@ -51,6 +51,9 @@ public final class Twin {
             final StateView before,
             final StateView after) {
         isOver |= UNKNOWN.contains(entry.get(0).name());
+        // It knows no memory quotas either. A checker of their own judges them.
+        isOver |=
+                entry.get(0).name().equals("setTenant") && entry.get(0).number("memoryQuotaMb") > 0;
         if (isOver) {
             return;
         }

@@ -1,11 +1,13 @@
 package io.berth.simulation.mutants;
 
 import static io.berth.simulation.mutants.History.judged;
+import static io.berth.simulation.mutants.History.scenario;
 import static io.berth.simulation.mutants.Mutant.ofHeart;
 
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Mistakes in what isolates tenants from each other: rule 60. */
+/** Mistakes in what isolates tenants from each other: rules 60 and 61. */
 final class TenantMutants {
     private TenantMutants() {}
 
@@ -68,7 +70,50 @@ final class TenantMutants {
                             "a large function starves",
                             judged("a function that needs a whole worker")));
 
+    private static final List<Mutant> OF_QUOTAS =
+            List.of(
+                    ofHeart(
+                            "starts beyond the memory quota",
+                            "61",
+                            "ColdStarts",
+                            "core.quotas.allow(function, missing - expected)",
+                            "missing - expected",
+                            "above its quota",
+                            scenario("a burst at a memory quota")),
+                    ofHeart(
+                            "counts stopping sandboxes out of the memory quota",
+                            "61",
+                            "TenantQuotas",
+                            "final long allowed = Math.max(0, leftMb / memoryMb(function));",
+                            "final long allowed = Math.max(0, leftAfterStopsMb(function) / memoryMb(function));",
+                            "above its quota",
+                            scenario("a burst at a memory quota")),
+                    ofHeart(
+                            "lets idle sandboxes fill the memory quota",
+                            "61",
+                            "TenantQuotas",
+                            "if (reachable > allowed) {",
+                            "if (reachable < 0) {",
+                            "idle sandboxes keep a call",
+                            scenario("a burst at a memory quota")),
+                    ofHeart(
+                            "keeps idle sandboxes above a lowered memory quota",
+                            "61",
+                            "QueueScheduler",
+                            "core.quotas.trim(function);",
+                            "",
+                            "stay above a lowered quota",
+                            scenario("a burst at a memory quota")),
+                    ofHeart(
+                            "recalls no booking at the memory quota",
+                            "61",
+                            "Recalls",
+                            "booking = find(RejectReason.TENANT_MEMORY);",
+                            "",
+                            "a booking keeps a call",
+                            scenario("a booking that fills a memory quota")));
+
     static List<Mutant> all() {
-        return OF_SHARES;
+        return Stream.concat(OF_SHARES.stream(), OF_QUOTAS.stream()).toList();
     }
 }
