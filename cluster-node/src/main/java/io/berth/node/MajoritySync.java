@@ -133,16 +133,18 @@ final class MajoritySync implements AutoCloseable {
         private void follow(final long position) {
             final long sinceNs = System.nanoTime();
             while (isNeeded(position)) {
+                boolean isOlder = false;
                 try {
                     synced = peer.synced(position);
-                    responds = true;
+                    // A node that is starting or fetching says 0.
+                    responds = synced > 0;
                 } catch (final IOException failure) {
                     responds = false;
                     // A node of release 0.2 refuses the request, and never syncs.
-                    if (failure instanceof ControlException
-                            || System.nanoTime() - sinceNs >= unreachableNs) {
-                        assumed = position;
-                    }
+                    isOlder = failure instanceof ControlException;
+                }
+                if (!responds && (isOlder || System.nanoTime() - sinceNs >= unreachableNs)) {
+                    assumed = position;
                 }
                 update();
                 thread.pause(isNeeded(position) ? RETRY_MS : 0);

@@ -158,21 +158,26 @@ public record NodeConfiguration(
                         properties.size("berth.code.max.size", 4L << 30, 1 << 20, 1L << 40),
                         properties.size("berth.shm.min", -1, 0, 1L << 40),
                         properties.number("berth.outbox.messages", 4_096, 16, 1 << 20),
-                        properties.durationNs(
-                                "berth.scrub.interval",
-                                21_600 * SECOND,
-                                SECOND,
-                                30 * 86_400 * SECOND),
+                        scrubIntervalNs(properties),
                         backup,
                         RestartMode.read(properties),
                         HttpAddress.read(properties),
                         SkipProperty.parse(properties.text(SkipProperty.KEY)),
                         CellConfiguration.read(properties, new SecureRandom()));
+        checkOtherKeys(properties);
+        return configuration;
+    }
+
+    private static void checkOtherKeys(final ProcessProperties properties) {
         if (properties.text("berth.ingress.term") != null) {
             properties.warn("berth.ingress.term has no effect: clients choose it");
         }
         properties.refuseUnknown(OUR_PREFIX);
-        return configuration;
+    }
+
+    private static long scrubIntervalNs(final ProcessProperties properties) {
+        return properties.durationNs(
+                "berth.scrub.interval", 21_600 * SECOND, SECOND, 30 * 86_400 * SECOND);
     }
 
     private static int segmentLength(final ProcessProperties properties, final int logTerm) {

@@ -24,10 +24,11 @@ final class NodeIntegrity implements AutoCloseable {
         this.ctx = ctx;
         sync = LogSync.open(ctx.configuration().nodeDir());
         repair = new NodeRepair(ctx);
-        syncKeeper = new SyncKeeper(ctx, sync, repair);
+
         epochRaiser = new EpochRaiser(ctx);
         digests = new DigestWatch(ctx, repair);
         scrubber = new Scrubber(ctx, repair, digests::canSpareThisNode);
+        syncKeeper = new SyncKeeper(ctx, sync, scrubber);
     }
 
     /** A benchmark's service has no window, and nothing to keep. */

@@ -30,6 +30,7 @@ final class Scrubber implements AutoCloseable {
     private CodeStore code;
     private volatile long dueNs;
     private volatile long lastPassS;
+    private volatile String reported;
 
     Scrubber(
             final BerthNode.Context ctx,
@@ -49,6 +50,12 @@ final class Scrubber implements AutoCloseable {
     /** Has the next pass begin at once. */
     void hurry() {
         dueNs = System.nanoTime();
+    }
+
+    /** Takes damage that no pass would find. */
+    void report(final String damage) {
+        reported = damage;
+        hurry();
     }
 
     /** Returns when the last pass ended without a finding, in seconds since 1970, or 0. */
@@ -73,6 +80,7 @@ final class Scrubber implements AutoCloseable {
         final String finding = pass();
         if (finding == null && !thread.isStopped()) {
             repair.clearAlarm();
+            scrubCode();
             lastPassS = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
             return;
         }
@@ -81,26 +89,44 @@ final class Scrubber implements AutoCloseable {
         if (thread.pause(LOOK_MS) || !finding.equals(pass()) || thread.isStopped()) {
             return;
         }
-        if (canSpareThisNode.getAsBoolean() || ctx.configuration().members().size() == 1) {
+        if (ctx.configuration().members().size() == 1) {
             repair.request(finding);
-        } else {
-            repair.alarm(
-                    finding,
-                    "the node runs on from its memory until the other nodes are a sound majority and can repair it");
+            return;
+        }
+        // The alarm comes first, so that two damaged nodes do not count on each other.
+        repair.alarm(
+                finding, "the node repairs itself as soon as the other nodes are a sound majority");
+        if (canSpareThisNode.getAsBoolean()) {
+            repair.request(finding);
         }
     }
 
     /** Returns what is damaged, or null. */
     private String pass() {
+        if (reported != null) {
+            return reported;
+        }
         final Path nodeDir = ctx.configuration().nodeDir();
         try {
             new Scrub(nodeDir, this::pace).run();
-            code.scrub(length -> !thread.pause(READ_PAUSE_MS * (1 + (length >> 20))));
+
             return null;
         } catch (final DamageException damage) {
             return damage.getMessage();
         } catch (final IOException failure) {
             return "the data in " + nodeDir + " cannot be read: " + FileTrees.reason(failure);
+        }
+    }
+
+    /** Code is repaired file by file, so its damage never costs the node its log. */
+    private void scrubCode() {
+        try {
+            code.scrub(length -> !thread.pause(READ_PAUSE_MS * (1 + (length >> 20))));
+        } catch (final IOException failure) {
+            ctx.log()
+                    .accept(
+                            "warning: the stored code cannot be checked: "
+                                    + FileTrees.reason(failure));
         }
     }
 

@@ -6,6 +6,7 @@ import io.berth.config.BackgroundThread;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.LogSync;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,19 +22,19 @@ final class SyncKeeper implements AutoCloseable {
     private final BerthNode.Context ctx;
     private final Durability durability;
     private final LogSync sync;
-    private final NodeRepair repair;
+    private final Scrubber scrubber;
     private final BackgroundThread thread = new BackgroundThread("berth-sync", JOIN_MS, this::run);
 
     private volatile long synced;
     private volatile Runnable afterSync = () -> {};
-    private volatile boolean isClosing;
+    private volatile boolean hasEnded;
     private long syncedAtNs = System.nanoTime();
     private boolean hasComplained;
 
-    SyncKeeper(final BerthNode.Context ctx, final LogSync sync, final NodeRepair repair) {
+    SyncKeeper(final BerthNode.Context ctx, final LogSync sync, final Scrubber scrubber) {
         this.ctx = ctx;
         this.sync = sync;
-        this.repair = repair;
+        this.scrubber = scrubber;
         durability = ctx.storage().durability();
     }
 
@@ -49,16 +50,16 @@ final class SyncKeeper implements AutoCloseable {
 
     /** Returns {@link #synced} once it has reached this position, or after the time limit. */
     long awaitSynced(final long position, final long limitMs) {
-        durability.await(() -> synced >= position || isClosing, limitMs);
+        durability.await(() -> synced >= position, limitMs);
         return synced;
     }
 
     private void run() {
         try (NodeOperations node = NodeOperations.open(ctx.configuration().aeronDir())) {
-            while (!isClosing) {
+            while (!hasEnded) {
                 final boolean hasChange =
                         durability.await(
-                                () -> durability.lastChange() > synced || isClosing, LOOK_MS);
+                                () -> durability.lastChange() > synced || hasEnded, LOOK_MS);
                 // During an election the node may apply entries that are cut off afterwards.
                 final long applied = Math.max(durability.lastChange(), ctx.window().position());
                 if (!node.status().isSettled()) {
@@ -81,8 +82,13 @@ final class SyncKeeper implements AutoCloseable {
             durability.signal();
             afterSync.run();
         } catch (final DamageException damage) {
-            repair.request(damage.getMessage());
+            // The archive may just have been writing, so the scrub decides.
+            scrubber.hurry();
             thread.pause(LOOK_MS);
+        } catch (final SyncFailedException failure) {
+            // Linux drops the pages, so a retry would succeed without having written them.
+            scrubber.report(failure.getMessage());
+            hasEnded = true;
         } catch (final IOException failure) {
             if (!hasComplained) {
                 ctx.log()
@@ -97,7 +103,7 @@ final class SyncKeeper implements AutoCloseable {
 
     @Override
     public void close() {
-        isClosing = true;
+        hasEnded = true;
         durability.signal();
         thread.close();
     }

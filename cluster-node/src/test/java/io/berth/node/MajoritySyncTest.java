@@ -41,7 +41,7 @@ class MajoritySyncTest {
 
     @Test
     void shouldWaitForASlowDiskAlthoughAnotherNodeIsDead() {
-        final AtomicLong slow = new AtomicLong();
+        final AtomicLong slow = new AtomicLong(POSITION - 1);
         try (MajoritySync ignored =
                 start(
                         0,
@@ -51,7 +51,7 @@ class MajoritySyncTest {
                             return slow.get();
                         })) {
             TestCell.await(30, () -> "three questions", () -> {}, () -> questions.get() >= 3);
-            assertEquals(0, durability.onMajority());
+            assertEquals(POSITION - 1, durability.onMajority());
 
             slow.set(POSITION);
 
@@ -81,10 +81,10 @@ class MajoritySyncTest {
     }
 
     @Test
-    void shouldGiveUnreachableNodesTimeToSync() {
+    void shouldGiveNodesThatAreUnreachableOrStartingTimeToSync() {
         final long startNs = System.nanoTime();
         final long limitNs = TimeUnit.MILLISECONDS.toNanos(300);
-        try (MajoritySync ignored = start(limitNs, dead, dead)) {
+        try (MajoritySync ignored = start(limitNs, dead, position -> 0)) {
             awaitRelease();
             assertTrue(System.nanoTime() - startNs >= limitNs);
         }

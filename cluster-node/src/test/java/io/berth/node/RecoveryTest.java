@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.archive.codecs.CatalogHeaderEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.berth.code.FileTrees;
@@ -223,16 +225,17 @@ class RecoveryTest {
         }
     }
 
-    @Test
-    void shouldLeaveDamageBeforeTheSnapshotToTheScrub() throws IOException {
-        overwrite("archive/0-0.rec", 100 * PAGE, new byte[PAGE]);
+    @ParameterizedTest
+    @ValueSource(strings = {"0-0.rec", "1-0.rec"})
+    void shouldLeaveDamageBeforeTheNewestSnapshotToTheScrub(final String name) throws IOException {
+        overwrite("archive/" + name, 0, new byte[PAGE]);
 
         recover();
 
         assertTrue(
                 assertThrows(DamageException.class, () -> new Scrub(nodeDir, () -> {}).run())
                         .getMessage()
-                        .contains("0-0.rec"));
+                        .contains(name));
     }
 
     @Test
@@ -282,6 +285,22 @@ class RecoveryTest {
 
         assertEquals(List.of(), notes);
         assertArrayEquals(segment, Files.readAllBytes(nodeDir.resolve(LAST_SEGMENT)));
+    }
+
+    @Test
+    void shouldAcceptACatalogInWhichAnOlderReleaseOrAPowerLossLeftItsTraces() throws IOException {
+        final String name = "archive/archive.catalog";
+        final UnsafeBuffer catalog = new UnsafeBuffer(Files.readAllBytes(nodeDir.resolve(name)));
+        new CatalogHeaderEncoder().wrap(catalog, 0).nextRecordingId(4);
+        new RecordingDescriptorEncoder()
+                .wrap(catalog, 2 * HEADER)
+                .stopPosition(end)
+                .stopTimestamp(1);
+        overwrite(name, 0, catalog.byteArray());
+
+        recover();
+
+        assertStarts();
     }
 
     @Test

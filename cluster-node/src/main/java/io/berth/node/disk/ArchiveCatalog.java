@@ -1,7 +1,9 @@
 package io.berth.node.disk;
 
 import io.aeron.archive.ArchiveMarkFile;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.CatalogHeaderDecoder;
+import io.aeron.archive.codecs.CatalogHeaderEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
@@ -12,6 +14,8 @@ import java.io.RandomAccessFile;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,6 +39,7 @@ public final class ArchiveCatalog {
     private final Map<Long, Integer> offsets = new TreeMap<>();
     private final Map<Long, Recording> recordings = new TreeMap<>();
     private int end = HEADER;
+    private long nextId;
 
     private ArchiveCatalog(final Path file, final byte[] bytes) {
         this.file = file;
@@ -65,29 +70,39 @@ public final class ArchiveCatalog {
                         && header.length() == HEADER
                         && header.alignment() == ALIGNMENT,
                 "its header is invalid");
+        nextId = header.nextRecordingId() < MOST_IDS ? header.nextRecordingId() : 0;
+        // A power loss can tear the last entry. Whoever needs a lost entry reports the damage.
         long lastId = -1;
-        while (end + ENTRY_HEADER <= buffer.capacity() && entry(end).length() != 0) {
-            final int length = entry(end).length();
-            require(
-                    length >= RecordingDescriptorDecoder.BLOCK_LENGTH
-                            && length <= buffer.capacity() - end - ENTRY_HEADER,
-                    "an entry has an invalid length");
+        while (hasEntryAfter(lastId)) {
             final Recording recording = recordingAt(end);
-            require(recording.id() > lastId, "its entries are out of order");
             lastId = recording.id();
-            if (buffer.getInt(
-                            end + RecordingDescriptorHeaderDecoder.stateEncodingOffset(),
-                            ByteOrder.LITTLE_ENDIAN)
-                    == RecordingState.VALID.value()) {
-                require(recording.isPlausible(), "recording " + lastId + " has invalid positions");
+            if (isValid(end)) {
                 offsets.put(lastId, end);
                 recordings.put(lastId, recording);
             }
-            end += BitUtil.align(ENTRY_HEADER + length, ALIGNMENT);
+            end += BitUtil.align(ENTRY_HEADER + entry(end).length(), ALIGNMENT);
         }
-        // The archive takes 0 to mean one more than the last id.
-        final long nextId = header.nextRecordingId();
-        require(nextId == 0 || nextId > lastId && nextId < MOST_IDS, "its next id is invalid");
+        nextId = Math.max(nextId, lastId + 1);
+    }
+
+    private boolean hasEntryAfter(final long lastId) {
+        final int room = buffer.capacity() - end - ENTRY_HEADER;
+        if (room <= 0
+                || entry(end).length() < RecordingDescriptorDecoder.BLOCK_LENGTH
+                || entry(end).length() > room) {
+            return false;
+        }
+        final Recording recording = recordingAt(end);
+        return recording.id() > lastId
+                && recording.id() < MOST_IDS
+                && (!isValid(end) || recording.isPlausible());
+    }
+
+    private boolean isValid(final int offset) {
+        return buffer.getInt(
+                        offset + RecordingDescriptorHeaderDecoder.stateEncodingOffset(),
+                        ByteOrder.LITTLE_ENDIAN)
+                == RecordingState.VALID.value();
     }
 
     private void require(final boolean holds, final String problem) throws DamageException {
@@ -133,13 +148,29 @@ public final class ArchiveCatalog {
         return List.copyOf(recordings.values());
     }
 
-    void verifyChecksums() throws DamageException {
-        for (final Map.Entry<Long, Integer> one : offsets.entrySet()) {
+    /** Checks the entries of these recordings, as far as they have not been purged. */
+    void verifyChecksums(final Collection<Long> ids) throws DamageException {
+        for (final long id : ids) {
             require(
-                    entry(one.getValue()).checksum()
-                            == checksum(buffer.byteArray(), one.getValue()),
-                    "recording " + one.getKey() + " has a wrong checksum");
+                    !offsets.containsKey(id) || hasChecksum(offsets.get(id)),
+                    "recording " + id + " has a wrong checksum");
         }
+    }
+
+    /** After a crash, the archive of an older release sets the end but not the checksum. */
+    private boolean hasChecksum(final int offset) {
+        final int stored = entry(offset).checksum();
+        final byte[] copy =
+                Arrays.copyOfRange(
+                        buffer.byteArray(), offset, offset + ENTRY_HEADER + entry(offset).length());
+        if (stored == checksum(copy, 0)) {
+            return true;
+        }
+        new RecordingDescriptorEncoder()
+                .wrap(new UnsafeBuffer(copy), ENTRY_HEADER)
+                .stopPosition(AeronArchive.NULL_POSITION)
+                .stopTimestamp(AeronArchive.NULL_TIMESTAMP);
+        return stored == checksum(copy, 0);
     }
 
     void stop(final long id, final long position) {
@@ -153,6 +184,7 @@ public final class ArchiveCatalog {
 
     /** Writes the changes in place, so that a full disk does not prevent it. */
     void save() throws IOException {
+        new CatalogHeaderEncoder().wrap(buffer, 0).nextRecordingId(nextId);
         offsets.values().forEach(offset -> addChecksum(buffer.byteArray(), offset));
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.write(buffer.byteArray(), 0, Math.min(end, buffer.capacity()));

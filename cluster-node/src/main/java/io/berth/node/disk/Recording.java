@@ -6,6 +6,8 @@ import io.berth.code.FileTrees;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.SyncFailedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -47,6 +49,13 @@ record Recording(
                 DurableFiles.sync(segment(base));
             } catch (final NoSuchFileException ignored) {
                 // Only what a newer snapshot covers is purged.
+            } catch (final FileSystemException notOpened) {
+                throw notOpened;
+            } catch (final IOException failure) {
+                throw new SyncFailedException(
+                        segment(base)
+                                + " could not be written to the disk: "
+                                + failure.getMessage());
             }
         }
     }

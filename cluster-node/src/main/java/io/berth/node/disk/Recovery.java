@@ -135,7 +135,7 @@ public final class Recovery {
         // An older release changes entries without updating their checksums.
         if (mark != null && withoutChecksums.isEmpty() && !isAddingChecksums()) {
             try {
-                catalog.verifyChecksums();
+                catalog.verifyChecksums(terms.recordings(mark));
             } catch (final DamageException damage) {
                 tolerate(damage);
             }
@@ -184,6 +184,9 @@ public final class Recovery {
                     continue;
                 }
             } catch (final DamageException damage) {
+                if (mark != null && newest(whole, mark.position()) > 0) {
+                    continue; // the start does not need it, so it is left to the scrub
+                }
                 final boolean wasSynced =
                         mark == null
                                 ? holder == Holder.BACKUP

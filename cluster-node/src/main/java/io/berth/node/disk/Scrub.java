@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.agrona.BitUtil;
 
 /** One slow pass over all synced data of a running node. It reads past the page cache if it can. */
@@ -43,12 +44,18 @@ public final class Scrub {
         final TermList terms = TermList.read(nodeDir);
         terms.verify(mark);
         final ArchiveCatalog catalog = ArchiveCatalog.read(nodeDir.resolve("archive"));
-        catalog.verifyChecksums();
+        catalog.verifyChecksums(terms.recordings(mark));
         final Entry lastTerm = terms.lastTerm();
         if (lastTerm == null) {
             return;
         }
         VoteFile.verify(nodeDir, mark.vote(), lastTerm.termId());
+        // Only older snapshots are purged.
+        for (final Entry part : terms.snapshots().values().stream().findFirst().orElse(List.of())) {
+            if (part.index() < mark.entries()) {
+                catalog.require(part.recordingId());
+            }
+        }
         for (final Entry entry : terms.entries().subList(0, mark.entries())) {
             final Recording part = entry.isSnapshot() ? catalog.get(entry.recordingId()) : null;
             if (part != null) {

@@ -13,7 +13,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 
@@ -124,6 +126,13 @@ final class TermList {
             crc.update(bytes.array(), at + after, RecordingLog.ENDPOINT_OFFSET - after);
         }
         return (int) crc.getValue();
+    }
+
+    /** Returns the ids of the recordings that a mark covers. */
+    Set<Long> recordings(final SyncMark mark) {
+        return entries.subList(0, mark.entries()).stream()
+                .map(Entry::recordingId)
+                .collect(Collectors.toSet());
     }
 
     void verify(final SyncMark mark) throws DamageException {
