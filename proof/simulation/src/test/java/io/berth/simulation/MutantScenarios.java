@@ -8,9 +8,13 @@ import io.berth.client.protocol.Placement;
 import io.berth.placement.ClientRequests.Invoke;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.VersionMessages.ChangeFunction;
+import io.berth.placement.VersionMessages.Guard;
 import io.berth.placement.WorkerRequests.WorkerEvents;
+import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.wire.Route;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +42,7 @@ final class MutantScenarios {
         histories.put("many calls at the limit of a tenant", this::tenantLimit);
         histories.put("many calls at the limit of a function", this::functionLimit);
         histories.put("many calls of what is not reserved", this::unreserved);
+        histories.put("many calls of a published version", this::publishedVersion);
         histories.put("a payload under way to a worker that is cut off", this::cutOff);
         histories.put("a worker that lives through its lease", this::leaseOver);
         histories.put("a worker that lives through its grace", this::graceOver);
@@ -206,6 +211,40 @@ final class MutantScenarios {
         callMany(Scenario.FUNCTION, 8);
         create(OTHER, 6);
         callMany(12);
+    }
+
+    /** A function and its version have idle sandboxes when their limits are lowered. */
+    private void publishedVersion() {
+        begin(6, SECOND);
+        callMany(Scenario.FUNCTION, 4);
+        final World world = scenario.world();
+        final String tenant = World.tenantOf(Scenario.FUNCTION);
+        final long functionId =
+                world.checker.state().sandboxes().values().iterator().next().functionId();
+        world.operator.say(
+                (session, id) ->
+                        new ChangeFunction(
+                                FunctionAction.PUBLISH,
+                                Route.to(0),
+                                0,
+                                tenant,
+                                Scenario.FUNCTION,
+                                "",
+                                new Guard(session, id, functionId, 1, "")));
+        scenario.pass(SECOND);
+        final String version = Scenario.FUNCTION + ":1";
+        callMany(version, 4);
+        LoadScene.expect(world.checker.state().sandboxes().size() == 8, "the version has not run");
+
+        create(Scenario.FUNCTION, 3);
+        scenario.awaitBegin(call(Scenario.FUNCTION));
+        callMany(version, 4);
+
+        create(Scenario.FUNCTION, FunctionSettings.NONE_RESERVED);
+        world.operator.setTenant(tenant, new Workload.TenantLimits(2, 1, 100));
+        scenario.pass(SECOND);
+        callMany(version, 4);
+        scenario.finish();
     }
 
     private void cutOff() {

@@ -1,6 +1,7 @@
 package io.berth.simulation.mutants;
 
 import static io.berth.simulation.mutants.History.random;
+import static io.berth.simulation.mutants.History.scenario;
 import static io.berth.simulation.mutants.Mutant.ofHeart;
 
 import java.util.List;
@@ -18,7 +19,7 @@ final class VersionMutants {
                         "return held(function) >= functions",
                         "return functions.get(function, FunctionTable.IN_FLIGHT) >= functions",
                         "function limit",
-                        random(133, 2_000)),
+                        scenario("many calls of a published version")),
                 ofHeart(
                         "versions: pass the limit of the tenant",
                         "38",
@@ -27,7 +28,7 @@ final class VersionMutants {
                         "if (functions.isVersion(function) && !isReserved(function)) {"
                                 + " return RejectReason.NONE; } else if (isDisabled(function)) {",
                         "limit of tenant",
-                        random(132, 2_000)),
+                        scenario("many calls of a published version")),
                 ofHeart(
                         "versions: keep the limits that they were published with",
                         "38",
@@ -35,7 +36,7 @@ final class VersionMutants {
                         "if (!wanted.equals(now)) {",
                         "if (provisioned != now.provisionedConcurrency()) {",
                         "function limit",
-                        random(133, 2_000)),
+                        scenario("many calls of a published version")),
                 ofHeart(
                         "versions: a free slot wakes no other version",
                         "38",
