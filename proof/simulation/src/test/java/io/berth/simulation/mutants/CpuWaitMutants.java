@@ -195,7 +195,7 @@ final class CpuWaitMutants {
                             "functions.get(function, FunctionTable.STARTING) +",
                             "",
                             "another start is under way",
-                            besideTwin(67)),
+                            besideTwin(71)),
                     ofHeart(
                             "keeps surplus bookings",
                             "58",

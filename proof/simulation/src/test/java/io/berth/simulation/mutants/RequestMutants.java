@@ -20,7 +20,7 @@ final class RequestMutants {
                             "} else if (sequence == slots.get(slot, RequestSlotTable.SEQUENCE)) {",
                             "} else if (sequence == -1) {",
                             "another invocation for the same request",
-                            random(1, 400)),
+                            random(2, 400)),
                     ofHeart(
                             "answers a repeated request with nothing",
                             "12",
@@ -121,7 +121,7 @@ final class RequestMutants {
                                     + "FunctionTable.RESERVED_CONCURRENCY) == 0;",
                             "return false;",
                             "waits though it is switched off",
-                            besideTwin(8)),
+                            besideTwin(1)),
                     ofHeart(
                             "keeps the limit of before",
                             "38",

@@ -191,7 +191,7 @@ final class SlotMutants {
                             "return workers.get(worker, WorkerTable.STATE) != "
                                     + "WorkerState.DEAD.value();",
                             "placed on a worker that is not there",
-                            random(3, 1400)),
+                            random(7, 1400)),
                     ofHeart(
                             "frees the slots of a worker that is lost",
                             "26",

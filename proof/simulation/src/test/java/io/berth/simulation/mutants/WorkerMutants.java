@@ -20,7 +20,7 @@ final class WorkerMutants {
                             "lastSent = acknowledged; if (lastAdded - acknowledged > 1) { "
                                     + "acknowledged++; lastSent++; } rewoundAtNumber",
                             "waited in vain for everything to end",
-                            random(1, 2000)),
+                            random(2, 2000)),
                     ofWorker(
                             "revokes what has begun",
                             "20, 22",
