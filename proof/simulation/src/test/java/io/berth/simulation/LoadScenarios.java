@@ -213,7 +213,10 @@ final class LoadScenarios {
     private void movesToFullWorker() {
         begin(true, 1, 1_000, 1_000);
         scene.mayWait = true;
-        scene.scenario.awaitEnd(scene.call(0, OTHER));
+        // It is of the same tenant, since another tenant would keep its sandbox (rule 60).
+        scene.create("f3", FunctionSettings.NONE_RESERVED, 1_000);
+        scene.pass(100 * MS);
+        scene.scenario.awaitEnd(scene.call(0, "f3"));
         scene.scenario.awaitEnd(scene.call(0, FUNCTION));
         scene.pass(100 * MS);
         scene.keepBusy(0, FUNCTION, 1, 1_500 * MS);
