@@ -62,6 +62,9 @@ final class LoadScenarios {
 
     private static final int ROOMY = 40;
 
+    /** Another function of the same tenant. Other tenants would keep their sandboxes (rule 60). */
+    private static final String SIBLING = "f3";
+
     private final Tampering tampering;
     private LoadScene scene;
 
@@ -213,10 +216,8 @@ final class LoadScenarios {
     private void movesToFullWorker() {
         begin(true, 1, 1_000, 1_000);
         scene.mayWait = true;
-        // It is of the same tenant, since another tenant would keep its sandbox (rule 60).
-        scene.create("f3", FunctionSettings.NONE_RESERVED, 1_000);
-        scene.pass(100 * MS);
-        scene.scenario.awaitEnd(scene.call(0, "f3"));
+        createSibling();
+        scene.scenario.awaitEnd(scene.call(0, SIBLING));
         scene.scenario.awaitEnd(scene.call(0, FUNCTION));
         scene.pass(100 * MS);
         scene.keepBusy(0, FUNCTION, 1, 1_500 * MS);
@@ -330,10 +331,11 @@ final class LoadScenarios {
         begin(false, 2, 1_000, 1_000);
         scene.worker(0).meter().mode = SimulatedMeter.Mode.STOPPED;
         scene.worker(0).cpu().isFaulty = true;
+        createSibling();
         scene.mayWait = true;
-        scene.waits(OTHER, 1_500 * MS);
-        scene.scenario.awaitBegin(scene.call(0, OTHER));
-        scene.scenario.awaitBegin(scene.call(0, OTHER));
+        scene.waits(SIBLING, 1_500 * MS);
+        scene.scenario.awaitBegin(scene.call(0, SIBLING));
+        scene.scenario.awaitBegin(scene.call(0, SIBLING));
         final SimulatedCall call = scene.call(0, FUNCTION);
         scene.expectWithin(
                 4 * SECOND, () -> call.begins > 0, "no room is made on the healthy worker");
@@ -343,18 +345,24 @@ final class LoadScenarios {
 
     private void fullWorkers() {
         begin(false, 1, 1_000, 1_000);
+        createSibling();
         scene.mayWait = true;
-        scene.waits(OTHER, 200 * MS);
-        scene.keepBusy(0, OTHER, 2, 0);
+        scene.waits(SIBLING, 200 * MS);
+        scene.keepBusy(0, SIBLING, 2, 0);
         scene.stopCalling();
         scene.worker(0).cpu().loseToOthers(600);
         scene.pass(1_500 * MS);
         // These calls make the sandbox beside the free core the more valuable one.
-        scene.keepBusy(0, OTHER, 1, SECOND);
+        scene.keepBusy(0, SIBLING, 1, SECOND);
         scene.stopCalling();
         scene.pass(100 * MS);
         scene.call(0, FUNCTION);
         scene.expectAllRan();
+    }
+
+    private void createSibling() {
+        scene.create(SIBLING, FunctionSettings.NONE_RESERVED, 1_000);
+        scene.pass(100 * MS);
     }
 
     private void slowWorker() {
