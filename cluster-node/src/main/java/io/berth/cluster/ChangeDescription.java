@@ -124,12 +124,21 @@ final class ChangeDescription {
                 add("concurrency", set.concurrencyLimit());
                 add("weight", set.weight());
                 add("maxQueued", set.maxQueued());
+                addQuota("memoryQuotaMb", set.memoryQuotaMb());
+                addQuota("codeQuotaMb", set.codeQuotaMb());
             }
             default -> {
                 return false;
             }
         }
         return true;
+    }
+
+    /** The null value leaves a quota unchanged. It is also what an older message reads as. */
+    private void addQuota(final String name, final long mb) {
+        if (mb != SetTenantDecoder.memoryQuotaMbNullValue()) {
+            add(name, mb);
+        }
     }
 
     private void versions(final ChangeFunctionDecoder change, final int newest) {

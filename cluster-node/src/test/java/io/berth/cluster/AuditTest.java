@@ -50,8 +50,8 @@ class AuditTest {
         assertEquals(
                 List.of(
                         "ann||withdraw-key|bob|",
-                        "ann|shop|set-tenant||concurrency=100 weight=6 maxQueued=10",
-                        "ann|shop|set-tenant||concurrency=100 weight=5 maxQueued=10"),
+                        "ann|shop|set-tenant||concurrency=100 weight=6 maxQueued=10 memoryQuotaMb=2048",
+                        "ann|shop|set-tenant||concurrency=100 weight=5 maxQueued=10 memoryQuotaMb=2048"),
                 node.entries().stream()
                         .filter(entry -> !entry.keyName().isEmpty())
                         .map(AuditTest::line)
@@ -146,6 +146,8 @@ class AuditTest {
                         .concurrencyLimit(100)
                         .weight(weight)
                         .maxQueued(10)
+                        .memoryQuotaMb(2048)
+                        .codeQuotaMb(SetTenantEncoder.codeQuotaMbNullValue())
                         .tenant(tenant)
                         .limit());
     }
