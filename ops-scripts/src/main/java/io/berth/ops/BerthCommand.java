@@ -89,6 +89,7 @@ public final class BerthCommand {
                     "invocations",
                     "invoke",
                     "logs",
+                    "audit",
                     "explain",
                     "top",
                     "node",

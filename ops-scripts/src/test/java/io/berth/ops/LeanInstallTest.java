@@ -29,6 +29,7 @@ class LeanInstallTest {
                         "invocations",
                         "invoke",
                         "logs",
+                        "audit",
                         "explain",
                         "top",
                         "node",

@@ -20,7 +20,7 @@ class ClusterBackupTest {
                 LocalCluster.create(new LocalClusterContext().nodes(3).workers(0))) {
             for (final LocalProcess node : cluster.nodes()) {
                 final Path data = NodeFiles.data(node);
-                Files.createDirectories(data.resolve("archive"));
+                EmptyArchive.createIn(data);
                 Files.createFile(
                         Files.createDirectory(data.resolve("cluster")).resolve("recording.log"));
                 Files.write(

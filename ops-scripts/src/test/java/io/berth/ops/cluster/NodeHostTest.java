@@ -30,7 +30,7 @@ class NodeHostTest {
     void layOut() throws IOException {
         Files.createFile(dir.resolve("keys"));
         for (int node = 0; node < 3; node++) {
-            Files.createDirectories(data(node).resolve("archive"));
+            EmptyArchive.createIn(data(node));
             Files.writeString(
                     Files.createDirectory(data(node).resolve("cluster")).resolve("recording.log"),
                     "log " + node);
@@ -167,7 +167,13 @@ class NodeHostTest {
         assertRefused("such as " + backup, () -> host(1).restore(backup.getParent()));
         assertRefused("move it first", () -> host(2).restore(backup));
         Files.writeString(backup.resolve("cluster/recording.log"), "lo");
-        assertRefused("2 of 5 bytes", () -> host(1).restore(backup));
+        assertRefused("34 of 37 bytes", () -> host(1).restore(backup));
+        Files.writeString(backup.resolve("cluster/recording.log"), "log 8");
+        assertTrue(
+                assertThrows(CheckFailed.class, () -> host(1).restore(backup))
+                        .getMessage()
+                        .contains("recording.log is damaged"));
+        assertThrows(CheckFailed.class, () -> ClusterBackup.verify(backup, line -> {}));
 
         assertEquals(0, EpochFiles.restored(data(1)));
         assertEquals("log 1", Files.readString(data(1).resolve("cluster/recording.log")));
