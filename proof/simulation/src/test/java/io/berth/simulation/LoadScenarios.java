@@ -8,6 +8,7 @@ import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.worker.protocol.LoadListener;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -243,11 +244,15 @@ final class LoadScenarios {
 
     // ---- starts
 
+    /** They are of one tenant, because the calls of a second would wait by rule 60 anyway. */
     private void coldFunctions() {
         begin(false, ROOMY, 500);
+        final List<String> names = List.of("f0", "f3", "f6", "f9", "f30", "f60");
+        names.forEach(name -> scene.create(name, FunctionSettings.NONE_RESERVED, 1_000));
+        scene.pass(100 * MS);
         for (int i = 0; i < 6; i++) {
-            scene.waits("f" + i, 10 * MS);
-            scene.call(0, "f" + i);
+            scene.waits(names.get(i), 10 * MS);
+            scene.call(0, names.get(i));
         }
         scene.expectAllRan();
         expect(scene.count(LoadEvent.START_SLOT_WAITS) > 0, "no call waits for a start slot");
