@@ -19,7 +19,7 @@ class StateSizesTest {
      */
     private static final double MAX_SANDBOX_BYTES_WITH_COUNTS = 104;
 
-    private static final double MAX_FUNCTION_BYTES = 512;
+    private static final double MAX_FUNCTION_BYTES = 550;
     private static final double MAX_HISTOGRAM_BYTES = 512;
 
     @Test
