@@ -250,3 +250,43 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad}
             exp_annotations: {summary: "Calls need more than 90 % of the available CPU. Add workers; berth workers list shows their load."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_node_damaged{cell="bad", instance="a"}', values: '1+0x60'}
+      - {series: 'berth_node_damaged{cell="good", instance="a"}', values: '0+0x59 1'}
+    alert_rule_test:
+      - alertname: BerthNodeDamaged
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: critical, cell: bad, instance: a}
+            exp_annotations: {summary: "a has damaged data and has not repaired it. Its log names the file and the remedy."}
+  - interval: 1h
+    input_series:
+      - {series: 'berth_node_repair_timestamp_seconds{cell="bad", instance="a"}', values: '80000+0x25'}
+      - {series: 'berth_node_repair_timestamp_seconds{cell="good", instance="a"}', values: '0+0x25'}
+    alert_rule_test:
+      - alertname: BerthNodeRepaired
+        eval_time: 25h
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "a has replaced damaged data. Check its disk and memory."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_front_file_faulty{cell="bad", instance="a", file="keys"}', values: '1+0x60'}
+      - {series: 'berth_front_file_faulty{cell="good", instance="a", file="keys"}', values: '0+0x59 1'}
+    alert_rule_test:
+      - alertname: BerthFrontEndFileFaulty
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a, file: keys}
+            exp_annotations: {summary: "The keys file of a has an error. The front end's log names it."}
+  - interval: 1m
+    input_series:
+      - {series: 'berth_front_certificate_expiry_timestamp_seconds{cell="bad", instance="a"}', values: '600000+0x60'}
+      - {series: 'berth_front_certificate_expiry_timestamp_seconds{cell="good", instance="a"}', values: '700000+0x60'}
+    alert_rule_test:
+      - alertname: BerthCertificateExpires
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: bad, instance: a}
+            exp_annotations: {summary: "The TLS certificate of a expires within a week. Renew it."}
