@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import org.agrona.ErrorHandler;
 
 /**
- * Has a node end that cuts entries off its log which it has applied already, so that its supervisor
- * starts it again. In an election of a whole cell nodes may replay entries that only the last
- * leader had written; if another node wins after all, its log is shorter. The consensus module cuts
- * the log but cannot take the entries back, and never joins the new leader.
+ * Restarts a node that cuts entries off its log which it has applied already. In an election of a
+ * whole cell nodes may replay entries that only the last leader had written; if another node wins
+ * after all, its log is shorter. The consensus module cuts the log but cannot take the entries
+ * back, and never joins the new leader.
  */
 final class TruncationGuard {
     private static final Pattern TRUNCATION =
@@ -20,22 +20,22 @@ final class TruncationGuard {
 
     private final LongSupplier appliedPosition;
     private final LongConsumer listener;
-    private final Runnable terminationHook;
+    private final Runnable restartHook;
     private final Consumer<String> log;
 
     /**
      * @param appliedPosition how far the log has been applied.
      * @param listener is told the new end of the log.
-     * @param terminationHook restarts the node.
+     * @param restartHook restarts the node.
      */
     TruncationGuard(
             final LongSupplier appliedPosition,
             final LongConsumer listener,
-            final Runnable terminationHook,
+            final Runnable restartHook,
             final Consumer<String> log) {
         this.appliedPosition = appliedPosition;
         this.listener = listener;
-        this.terminationHook = terminationHook;
+        this.restartHook = restartHook;
         this.log = log;
     }
 
@@ -61,8 +61,8 @@ final class TruncationGuard {
                             + position
                             + ", this node has applied it up to "
                             + applied
-                            + ": it ends, to be started again");
-            terminationHook.run();
+                            + ": it restarts");
+            restartHook.run();
         }
     }
 }

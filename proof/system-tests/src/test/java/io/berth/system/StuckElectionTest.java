@@ -77,7 +77,11 @@ class StuckElectionTest {
                     () -> cluster.view(VICTIM).commitPosition() > shorterLog);
             awaitElection(victim, ElectionState.CANVASS);
             tell(victim, leadership(term, term + 2, shorterLog, shorterLog));
-            assertStartedAgainAndSound(cluster);
+
+            await("the node to restart in its process", () -> hasRestartedInProcess(victim));
+            cluster.startNodes();
+            await("all nodes to lead or follow", () -> doAllLeadOrFollow(cluster));
+            assertSound(cluster);
         }
     }
 
@@ -128,6 +132,19 @@ class StuckElectionTest {
             await("all nodes to lead or follow", () -> doAllLeadOrFollow(cluster));
             assertEquals(1, supervisor.restarts(victim), victim::lastLogLine);
         }
+        assertSound(cluster);
+    }
+
+    private static boolean hasRestartedInProcess(final LocalProcess node) {
+        try {
+            return Files.readString(node.logFile())
+                    .matches("(?s).*stopped for a restart.*: ready.*");
+        } catch (final IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private static void assertSound(final LocalCluster cluster) {
         try (AdminSession operator = AdminSession.connect(cluster.ingress())) {
             assertTrue(
                     Digests.markAndCompare(operator, cluster, LIMIT),
