@@ -35,6 +35,11 @@ import org.junit.jupiter.api.io.TempDir;
 class InstalledCellTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String HOST = "127.0.0.1:";
+
+    /** Only a front end with access keys or TLS has them. Its own tests check them. */
+    private static final List<String> OPTIONAL_METRICS =
+            List.of("berth_front_file_faulty", "berth_front_certificate_expiry_timestamp_seconds");
+
     private static final Pattern METRIC = Pattern.compile("\\b(berth|process|jvm)_\\w+");
 
     @TempDir private Path directory;
@@ -163,6 +168,7 @@ class InstalledCellTest {
                 .results()
                 .map(name -> name.group())
                 .distinct()
+                .filter(name -> !OPTIONAL_METRICS.contains(name))
                 .forEach(name -> awaitSeries(name + " or " + name + "_bucket"));
         for (final String process : List.of(nodeHttp.get(leader()), worker)) {
             Files.writeString(directory.resolve("scraped"), body(process + "/metrics"));
