@@ -36,7 +36,7 @@ class InstalledCellTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String HOST = "127.0.0.1:";
 
-    /** Only a front end with access keys or TLS has them. Its own tests check them. */
+    /** Only a front end with access keys or TLS has them. */
     private static final List<String> OPTIONAL_METRICS =
             List.of("berth_front_file_faulty", "berth_front_certificate_expiry_timestamp_seconds");
 
