@@ -1,5 +1,8 @@
 package io.berth.cluster;
 
+import io.berth.placement.snapshot.SnapshotSink;
+import io.berth.schemas.snapshot.MessageHeaderDecoder;
+import io.berth.schemas.snapshot.SnapshotEndDecoder;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -18,6 +21,8 @@ final class DigestTrail {
     private int next;
     private long markPosition;
     private long markDigest;
+    private long snapshotPosition;
+    private long snapshotDigest;
 
     void onEntry(final long timeNs, final long position, final long rollingDigest) {
         positions[next] = position;
@@ -33,6 +38,26 @@ final class DigestTrail {
         markDigest = structuralDigest;
     }
 
+    /**
+     * Returns a sink that passes the records of a snapshot on. It keeps the structural digest that
+     * the last record holds anyway, so the state is not walked a second time.
+     */
+    SnapshotSink watching(final SnapshotSink sink, final long position) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        return (buffer, offset, length) -> {
+            sink.onRecord(buffer, offset, length);
+            if (length > MessageHeaderDecoder.ENCODED_LENGTH
+                    && header.wrap(buffer, offset).schemaId() == SnapshotEndDecoder.SCHEMA_ID
+                    && header.templateId() == SnapshotEndDecoder.TEMPLATE_ID) {
+                snapshotPosition = position;
+                snapshotDigest =
+                        new SnapshotEndDecoder()
+                                .wrapAndApplyHeader(buffer, offset, header)
+                                .structuralDigest();
+            }
+        };
+    }
+
     /** Returns the digests by a name that has their kind and position. */
     Map<String, Long> copy() {
         final Map<String, Long> copy = new HashMap<>();
@@ -43,6 +68,9 @@ final class DigestTrail {
         }
         if (markPosition > 0) {
             copy.put("structural-" + markPosition, markDigest);
+        }
+        if (snapshotPosition > 0) {
+            copy.put("snapshot-" + snapshotPosition, snapshotDigest);
         }
         return copy;
     }

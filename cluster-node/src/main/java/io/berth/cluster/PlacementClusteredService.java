@@ -346,7 +346,7 @@ public final class PlacementClusteredService implements ClusteredService {
                         snapshotPublication, cluster.idleStrategy(), SystemNanoClock.INSTANCE);
         access.save(sink);
         storagePolicy.save(sink);
-        heart.saveTo(sink, cluster.logPosition());
+        heart.saveTo(window.trail().watching(sink, cluster.logPosition()), cluster.logPosition());
         counters.increment(ServiceCounters.Kind.SNAPSHOTS_TAKEN);
     }
 

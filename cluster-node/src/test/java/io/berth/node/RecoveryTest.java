@@ -15,6 +15,8 @@ import io.berth.node.disk.LogSync;
 import io.berth.node.disk.Recovery;
 import io.berth.node.disk.Scrub;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.schemas.snapshot.MessageHeaderDecoder;
+import io.berth.schemas.snapshot.SnapshotEndDecoder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.BitUtil;
@@ -46,6 +49,7 @@ class RecoveryTest {
     @TempDir private static Path original;
     private static Path crashed;
     private static List<Long> snapshots;
+    private static Map<String, Long> digests;
     private static long synced;
     private static long end;
 
@@ -80,6 +84,7 @@ class RecoveryTest {
                         client::poll,
                         () -> NodeLog.snapshots(clusterDir).size() == wanted);
             }
+            digests = node.context().window().digests();
             final long beforeChange = fill(client, aeronDir, 30_000);
             client.sendSetFeatureLevel(FeatureLevel.NEWEST);
             TestCell.await(
@@ -141,6 +146,20 @@ class RecoveryTest {
     void copyCrashedNode() throws IOException {
         cell = new TestCell(dir, 1);
         nodeDir = copy(crashed, cell.configuration(0).nodeDir());
+    }
+
+    @Test
+    void shouldOfferTheStructuralDigestOfTheNewestSnapshotForComparison() throws IOException {
+        final byte[] snapshot = Files.readAllBytes(nodeDir.resolve("archive/3-0.rec"));
+        final List<Integer> frames = frames(snapshot);
+        final SnapshotEndDecoder last =
+                new SnapshotEndDecoder()
+                        .wrapAndApplyHeader(
+                                new UnsafeBuffer(snapshot),
+                                frames.get(frames.size() - 2) + HEADER,
+                                new MessageHeaderDecoder());
+
+        assertEquals(last.structuralDigest(), digests.get("snapshot-" + snapshots.get(0)));
     }
 
     @Test
