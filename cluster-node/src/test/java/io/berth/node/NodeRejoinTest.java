@@ -2,6 +2,7 @@ package io.berth.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.RecordingLog;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -62,10 +64,31 @@ class NodeRejoinTest {
         final int leader = awaitLeader();
         final int emptied = (leader + 1) % NODES;
         final NodeConfiguration configuration = empty(cell, emptied);
-
+        assertRefusesToFetchWithFiveMembers(cell, emptied);
         NodeRejoin.run(configuration, log::add, () -> false);
-
         awaitFollowing(configuration, status(leader).commitPosition());
+    }
+
+    /** A node without data has no record of the members, so only the leader can tell it. */
+    private void assertRefusesToFetchWithFiveMembers(final TestCell cell, final int node)
+            throws IOException {
+        final String[] five =
+                new TestCell(Files.createDirectory(dir.resolve("five")), 5).members.split("\\|");
+        final Properties properties = cell.properties(node);
+        properties.setProperty(
+                MemberEndpoints.KEY, String.join("|", cell.members, five[3], five[4]));
+        final NodeConfiguration changed = NodeConfiguration.load(cell.write(properties));
+
+        final NodeStartException refusal =
+                assertThrows(
+                        NodeStartException.class,
+                        () -> NodeRejoin.run(changed, log::add, () -> false));
+
+        assertEquals(NodeLauncher.EXIT_CONFIGURATION, refusal.exitCode());
+        assertTrue(
+                refusal.getMessage().contains("lists 5 node(s), but the cluster has 3"),
+                refusal::getMessage);
+        assertFalse(NodeRejoin.hasData(changed.nodeDir()));
     }
 
     /** Cut off once, and with a leader that restarts meanwhile. */
