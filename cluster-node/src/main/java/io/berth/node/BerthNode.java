@@ -239,11 +239,7 @@ public final class BerthNode implements AutoCloseable {
                 }
                 integrity = new NodeIntegrity(this);
             } catch (final IOException failure) {
-                throw NodeStartException.badEnvironment(
-                        "the data in "
-                                + configuration.nodeDir()
-                                + " cannot be recovered: "
-                                + NodeLocks.reason(failure));
+                throw NodeRepair.notRecovered(configuration.nodeDir(), failure);
             }
         }
 

@@ -12,6 +12,7 @@ import io.berth.storage.DurableFiles;
 import io.berth.transport.ProcessClock;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,9 @@ final class LogFetch implements AutoCloseable {
     private static final long PROGRESS_LIMIT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** With less room, the archive cannot even write its lists. */
+    private static final long LEAST_FREE_BYTES = 256 << 10;
+
     private final ToLongFunction<String> logPosition;
     private final Consumer<String> log;
     private final File dir;
@@ -48,6 +52,7 @@ final class LogFetch implements AutoCloseable {
     private String leaderArchive;
     private int answers;
     private long firstAnswerNs;
+    private long roomCheckedNs = System.nanoTime();
     private boolean hasLog;
     private boolean isAsked;
     private long wanted = Long.MAX_VALUE;
@@ -121,12 +126,33 @@ final class LogFetch implements AutoCloseable {
                 + configuration.pausesNs();
     }
 
+    /** Ends the start on a full disk, where a fetch would fail and begin again without a word. */
+    static void requireRoom(final Path nodeDir) {
+        if (DiskSpace.free(nodeDir) < LEAST_FREE_BYTES) {
+            final Path aside = nodeDir.resolve(NodeRepair.SET_ASIDE);
+            throw NodeStartException.badEnvironment(
+                    "the disk of "
+                            + nodeDir
+                            + " has no room for the log of the cluster; make room"
+                            + (Files.exists(aside)
+                                    ? ", for example by moving " + aside + " to another disk"
+                                    : "")
+                            + ", and start the node again");
+        }
+    }
+
     int doWork() {
         final int work = invoker.invoke();
+        if (invoker.isClosed() || System.nanoTime() - roomCheckedNs >= RETRY_NS) {
+            roomCheckedNs = System.nanoTime();
+            requireRoom(configuration.nodeDir());
+        }
         Membership.requireCount(configuration, leadersMembers);
         if (invoker.isClosed()) {
             throw NodeStartException.badEnvironment(
-                    "the log can't be fetched: its disk may be full, or its archive is gone");
+                    "the log cannot be fetched into "
+                            + configuration.nodeDir().resolve("archive")
+                            + "; check that directory and its disk, and start the node again");
         }
         if (isAsked) {
             isAsked = false;

@@ -24,6 +24,9 @@ final class MajoritySync implements AutoCloseable {
     /** A node waits this long for its own sync before it responds with less than was asked for. */
     static final int RESPONSE_MS = 1_000;
 
+    /** What a node with a faulty disk reports instead of 0, so that it is never assumed to sync. */
+    static final long CANNOT_SYNC = -1;
+
     /**
      * A leader without a majority steps down much sooner. So if it still leads after this time, the
      * others are running and have had that long to sync, and only their TCP ports are unreachable.
@@ -137,7 +140,7 @@ final class MajoritySync implements AutoCloseable {
                 try {
                     synced = peer.synced(position);
                     // A node that is starting or fetching says 0.
-                    responds = synced > 0;
+                    responds = synced != 0;
                 } catch (final IOException failure) {
                     responds = false;
                     // A node of release 0.2 refuses the request, and never syncs.

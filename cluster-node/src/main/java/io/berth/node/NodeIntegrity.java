@@ -1,9 +1,10 @@
 package io.berth.node;
 
 import io.berth.code.CodeStore;
-import io.berth.code.FileTrees;
 import io.berth.control.Fields;
+import io.berth.node.disk.DamageException;
 import io.berth.node.disk.LogSync;
+import io.berth.storage.DiskFaults;
 import java.io.IOException;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -85,8 +86,11 @@ final class NodeIntegrity implements AutoCloseable {
     void onTruncation(final long position) {
         try {
             sync.truncatedTo(position);
+        } catch (final DamageException damage) {
+            repair.request(damage.getMessage());
         } catch (final IOException failure) {
-            repair.request(FileTrees.reason(failure));
+            // The mark now claims more than the log has.
+            repair.request(DiskFaults.describe(failure));
         }
     }
 

@@ -146,6 +146,7 @@ final class NodeRejoin implements AutoCloseable {
                 }
                 setAside(nodeDir);
             }
+            LogFetch.requireRoom(nodeDir);
             try (NodeRejoin rejoin = new NodeRejoin(configuration, log, isStopped)) {
                 rejoin.run();
             }
@@ -157,11 +158,7 @@ final class NodeRejoin implements AutoCloseable {
                 IoUtil.delete(nodeDir.resolve(OUTDATED).toFile(), true);
             }
         } catch (final IOException failure) {
-            throw NodeStartException.badEnvironment(
-                    "the data in "
-                            + nodeDir
-                            + " cannot be recovered: "
-                            + NodeLocks.reason(failure));
+            throw NodeRepair.notRecovered(nodeDir, failure);
         }
     }
 

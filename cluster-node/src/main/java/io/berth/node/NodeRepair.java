@@ -4,6 +4,7 @@ import io.berth.cluster.NodeStorage;
 import io.berth.code.FileTrees;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.Recovery;
+import io.berth.storage.DiskFaults;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,8 @@ public final class NodeRepair {
     public static final String WITHOUT_MAJORITY =
             "if a majority of the nodes has lost its data, stop all nodes and run 'berth cluster restore'"
                     + " with a backup of a sound node, or else the newest backup";
+
+    private static final String UNKNOWN_REASON = "its data is damaged";
 
     private final NodeConfiguration configuration;
     private final Consumer<String> log;
@@ -75,7 +78,7 @@ public final class NodeRepair {
                     "ALARM: "
                             + reason
                             + ", and the node cannot note it: "
-                            + FileTrees.reason(failure));
+                            + DiskFaults.describe(failure));
         }
         restart.run();
     }
@@ -109,6 +112,16 @@ public final class NodeRepair {
         return false;
     }
 
+    /** Returns why a node does not start whose data could not be read or written. */
+    static NodeStartException notRecovered(final Path nodeDir, final IOException failure) {
+        return NodeStartException.badEnvironment(
+                "the data in "
+                        + nodeDir
+                        + " cannot be recovered: "
+                        + DiskFaults.describe(failure)
+                        + ", and start the node again");
+    }
+
     private static NodeStartException withoutCopy(
             final NodeConfiguration configuration, final String reason) {
         return NodeStartException.badEnvironment(
@@ -121,17 +134,23 @@ public final class NodeRepair {
     private static void mark(final Path nodeDir, final String reason) throws IOException {
         if (reason(nodeDir) == null) {
             FileTrees.delete(nodeDir.resolve(SET_ASIDE));
-            DurableFiles.write(nodeDir.resolve(MARKER), List.of(reason));
+            try {
+                DurableFiles.write(nodeDir.resolve(MARKER), List.of(reason));
+            } catch (final IOException failure) {
+                // An empty file still fits on a full disk, and keeps the node from voting.
+                DurableFiles.write(nodeDir.resolve(MARKER), new byte[0]);
+            }
         }
     }
 
     /** Returns why the node in this directory is marked as damaged, or null. */
     public static String reason(final Path nodeDir) {
         try {
-            return new String(Files.readAllBytes(nodeDir.resolve(MARKER)), StandardCharsets.UTF_8)
-                    .strip();
+            final String text =
+                    new String(Files.readAllBytes(nodeDir.resolve(MARKER)), StandardCharsets.UTF_8);
+            return text.isBlank() ? UNKNOWN_REASON : text.strip();
         } catch (final IOException unreadable) {
-            return Files.exists(nodeDir.resolve(MARKER)) ? "its data is damaged" : null;
+            return Files.exists(nodeDir.resolve(MARKER)) ? UNKNOWN_REASON : null;
         }
     }
 

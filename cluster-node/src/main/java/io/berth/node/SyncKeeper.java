@@ -1,10 +1,10 @@
 package io.berth.node;
 
 import io.berth.cluster.Durability;
-import io.berth.code.FileTrees;
 import io.berth.config.BackgroundThread;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.LogSync;
+import io.berth.storage.DiskFaults;
 import java.io.IOException;
 import java.io.SyncFailedException;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +28,7 @@ final class SyncKeeper implements AutoCloseable {
     private volatile long synced;
     private volatile Runnable afterSync = () -> {};
     private volatile boolean hasEnded;
+    private volatile boolean isFailing;
     private long syncedAtNs = System.nanoTime();
     private boolean hasComplained;
 
@@ -48,10 +49,13 @@ final class SyncKeeper implements AutoCloseable {
         return synced;
     }
 
-    /** Returns {@link #synced} once it has reached this position, or after the time limit. */
+    /**
+     * Returns {@link #synced} once it has reached this position, or after the time limit. If every
+     * sync of this run has failed, it returns {@link MajoritySync#CANNOT_SYNC}.
+     */
     long awaitSynced(final long position, final long limitMs) {
         durability.await(() -> synced >= position, limitMs);
-        return synced;
+        return isFailing && synced == 0 ? MajoritySync.CANNOT_SYNC : synced;
     }
 
     private void run() {
@@ -79,25 +83,40 @@ final class SyncKeeper implements AutoCloseable {
             syncedAtNs = System.nanoTime();
             synced = position;
             hasComplained = false;
+            isFailing = false;
             durability.signal();
             afterSync.run();
-        } catch (final DamageException damage) {
+        } catch (final IOException failure) {
+            onFailure(failure);
+            thread.pause(LOOK_MS);
+        }
+    }
+
+    /** Decides what a failed attempt means for the node. */
+    void onFailure(final IOException failure) {
+        isFailing = true;
+        if (failure instanceof DamageException) {
             // The archive may just have been writing, so the scrub decides.
             scrubber.hurry();
-            thread.pause(LOOK_MS);
-        } catch (final SyncFailedException failure) {
-            // Linux drops the pages, so a retry would succeed without having written them.
-            scrubber.report(failure.getMessage());
+        } else if (failure instanceof SyncFailedException) {
             hasEnded = true;
-        } catch (final IOException failure) {
-            if (!hasComplained) {
+            if (DiskFaults.isFull(failure)) {
+                // Nothing is damaged. The next start writes the unsynced part again.
                 ctx.log()
                         .accept(
-                                "warning: the log cannot be synced, so this node acknowledges no change: "
-                                        + FileTrees.reason(failure));
+                                "the node stops: "
+                                        + DiskFaults.describe(failure)
+                                        + ", and start the node again");
+                ctx.terminationHook().run();
+            } else {
+                scrubber.report(failure.getMessage());
             }
+        } else if (!hasComplained) {
             hasComplained = true;
-            thread.pause(LOOK_MS);
+            ctx.log()
+                    .accept(
+                            "warning: the log cannot be synced, so this node acknowledges no change: "
+                                    + DiskFaults.describe(failure));
         }
     }
 

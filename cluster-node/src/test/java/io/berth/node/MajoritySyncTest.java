@@ -89,4 +89,22 @@ class MajoritySyncTest {
             assertTrue(System.nanoTime() - startNs >= limitNs);
         }
     }
+
+    @Test
+    void shouldNeverAssumeThatNodesWithFaultyDisksHaveSynced() {
+        final MajoritySync.Peer faulty =
+                position -> {
+                    questions.incrementAndGet();
+                    return MajoritySync.CANNOT_SYNC;
+                };
+        try (MajoritySync ignored = start(0, faulty, faulty)) {
+            TestCell.await(
+                    30,
+                    () -> "questions",
+                    () -> {},
+                    () -> questions.get() >= 5 || durability.onMajority() > 0);
+
+            assertEquals(0, durability.onMajority());
+        }
+    }
 }

@@ -3,6 +3,9 @@ package io.berth.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.SyncFailedException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
@@ -20,6 +24,8 @@ import java.util.stream.Stream;
  * gets its name, so a power loss leaves either the old file or the whole new one.
  */
 public final class DurableFiles {
+    private static final int CHUNK = 64 << 10;
+
     private DurableFiles() {}
 
     /** Writes lines of UTF-8, as {@link #write(Path, byte[])} does. */
@@ -51,22 +57,73 @@ public final class DurableFiles {
                                         ThreadLocalRandom.current().nextInt()));
         try {
             if (exists && !copyAttributes(target, draft)) {
-                sync(Files.write(target, content));
+                overwrite(target, content);
                 return;
             }
             Files.write(draft, content);
             try {
                 rename(draft, target);
             } catch (final FileSystemException failure) {
-                if (!exists || !Files.exists(draft)) {
+                if (!exists || !Files.exists(draft) || DiskFaults.isFull(failure)) {
                     throw failure;
                 }
-                sync(Files.write(target, content));
+                overwrite(target, content);
             }
+        } catch (final IOException failure) {
+            if (failure instanceof FileSystemException ofDraft && DiskFaults.isFull(failure)) {
+                throw new FileSystemException(file.toString(), null, ofDraft.getReason());
+            }
+            throw DiskFaults.naming(file, failure);
         } finally {
             if (Files.exists(draft)) {
                 Files.delete(draft);
             }
+        }
+    }
+
+    /** The file grows before its content changes, so that a full disk leaves it as it was. */
+    private static void overwrite(final Path file, final byte[] content) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            final int shared = (int) Math.min(channel.size(), content.length);
+            try {
+                writeAt(channel, ByteBuffer.wrap(content).position(shared), 0);
+            } catch (final IOException failure) {
+                channel.truncate(shared);
+                throw failure;
+            }
+            writeAt(channel, ByteBuffer.wrap(content, 0, shared), 0);
+            channel.truncate(content.length);
+            force(channel, file);
+        }
+    }
+
+    /**
+     * Writes a part of a file again, unchanged. After a failed sync, Linux keeps the pages in its
+     * cache but counts them as written, so only this makes the next sync cover them.
+     *
+     * @param to may lie beyond the end of the file.
+     */
+    public static void rewrite(final Path file, final long from, final long to) throws IOException {
+        try (FileChannel channel =
+                FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            final ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
+            long at = from;
+            while (at < to
+                    && channel.read(chunk.clear().limit((int) Math.min(CHUNK, to - at)), at) > 0) {
+                writeAt(channel, chunk.flip(), at);
+                at += chunk.limit();
+            }
+        } catch (final IOException failure) {
+            throw DiskFaults.naming(file, failure);
+        }
+    }
+
+    /** Writes the remaining bytes of a buffer whose index 0 belongs at this offset. */
+    private static void writeAt(
+            final FileChannel channel, final ByteBuffer bytes, final long offset)
+            throws IOException {
+        while (bytes.hasRemaining()) {
+            channel.write(bytes, offset + bytes.position());
         }
     }
 
@@ -106,10 +163,29 @@ public final class DurableFiles {
         return directory;
     }
 
-    /** Syncs the content of a file, or the names in a directory. */
+    /**
+     * Syncs the content of a file, or the names in a directory.
+     *
+     * @throws SyncFailedException if the disk has not taken them. A second sync may then succeed
+     *     without writing anything; see {@link #rewrite}.
+     */
     public static void sync(final Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path)) {
+            force(channel, path);
+        }
+    }
+
+    private static void force(final FileChannel channel, final Path path) throws IOException {
+        try {
             channel.force(true);
+        } catch (final ClosedChannelException interrupted) {
+            throw interrupted;
+        } catch (final IOException failure) {
+            final IOException named =
+                    new SyncFailedException(
+                            path + " could not be written to the disk: " + failure.getMessage());
+            named.initCause(failure);
+            throw named;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.berth.storage;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,5 +49,18 @@ class DurableFilesTest {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         }
+    }
+
+    @Test
+    void shouldRewriteAPartOfAFileWithoutChangingIt() throws IOException {
+        final byte[] content = new byte[200_000];
+        new Random(1).nextBytes(content);
+        final Path file = Files.write(directory.resolve("segment"), content);
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+        DurableFiles.rewrite(file, 100, Long.MAX_VALUE);
+
+        assertArrayEquals(content, Files.readAllBytes(file));
+        assertTrue(Files.getLastModifiedTime(file).toMillis() > 0);
     }
 }

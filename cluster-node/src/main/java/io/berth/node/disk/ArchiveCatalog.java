@@ -9,6 +9,8 @@ import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
 import io.aeron.archive.codecs.RecordingState;
+import io.berth.storage.DiskFaults;
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteOrder;
@@ -189,8 +191,10 @@ public final class ArchiveCatalog {
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.write(buffer.byteArray(), 0, Math.min(end, buffer.capacity()));
             out.setLength(end);
-            out.getFD().sync();
+        } catch (final IOException failure) {
+            throw DiskFaults.naming(file, failure);
         }
+        DurableFiles.sync(file);
     }
 
     /** Updates the checksum of the entry at this offset of a catalog, after a change to it. */

@@ -3,6 +3,7 @@ package io.berth.node.disk;
 import io.berth.node.disk.TermList.Entry;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.nio.file.Path;
 
 /** Syncs the log and the snapshots of a node, and then moves its {@link SyncMark}. */
@@ -11,6 +12,7 @@ public final class LogSync {
     private SyncMark mark;
     private Recording log;
     private long listLength = -1;
+    private SyncFailedException failedSync;
 
     LogSync(final Path nodeDir, final long position) {
         this.nodeDir = nodeDir;
@@ -37,9 +39,26 @@ public final class LogSync {
         return TermList.file(nodeDir).toFile().length() != listLength;
     }
 
-    /** Syncs up to a position that is committed and recorded on this node. */
+    /**
+     * Syncs up to a position that is committed and recorded on this node.
+     *
+     * @throws SyncFailedException if the disk has not taken the data, now or earlier: a retry would
+     *     succeed without having written it. After any other failure a retry is safe.
+     */
     public synchronized void sync(final long committed) throws IOException {
-        final long position = Math.max(committed, mark.position());
+        if (failedSync != null) {
+            throw failedSync;
+        }
+        try {
+            syncTo(Math.max(committed, mark.position()));
+        } catch (final IOException failure) {
+            listLength = -1; // the mark does not cover the new entries yet
+            failedSync = failure instanceof SyncFailedException lost ? lost : null;
+            throw failure;
+        }
+    }
+
+    private void syncTo(final long position) throws IOException {
         SyncMark next = new SyncMark(position, mark.entries(), mark.entriesChecksum(), mark.vote());
         if (hasNewEntries()) {
             next = syncEntries(position);

@@ -3,11 +3,10 @@ package io.berth.node.disk;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.berth.code.FileTrees;
+import io.berth.storage.DiskFaults;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.SyncFailedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -49,13 +48,15 @@ record Recording(
                 DurableFiles.sync(segment(base));
             } catch (final NoSuchFileException ignored) {
                 // Only what a newer snapshot covers is purged.
-            } catch (final FileSystemException notOpened) {
-                throw notOpened;
-            } catch (final IOException failure) {
-                throw new SyncFailedException(
-                        segment(base)
-                                + " could not be written to the disk: "
-                                + failure.getMessage());
+            }
+        }
+    }
+
+    /** Writes the frames between these positions again, so that the next sync covers them. */
+    void rewrite(final long from, final long to) throws IOException {
+        for (long at = Math.max(start, from); at < to; at = segmentBase(at) + segmentLength) {
+            if (Files.exists(segment(at))) {
+                DurableFiles.rewrite(segment(at), at - segmentBase(at), to - segmentBase(at));
             }
         }
     }
@@ -66,8 +67,10 @@ record Recording(
             try (RandomAccessFile file = new RandomAccessFile(segment(end).toFile(), "rw")) {
                 file.setLength(end - segmentBase(end));
                 file.setLength(segmentLength);
-                file.getFD().sync();
+            } catch (final IOException failure) {
+                throw DiskFaults.naming(segment(end), failure);
             }
+            DurableFiles.sync(segment(end));
         }
         for (final Path file : FileTrees.list(directory)) {
             final String[] name = file.getFileName().toString().split("[-.]");

@@ -1,6 +1,7 @@
 package io.berth.node.disk;
 
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.berth.storage.DiskFaults;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -120,6 +121,8 @@ final class RecordingScanner {
         } catch (final NoSuchFileException missing) {
             problem = "the file is missing";
             return;
+        } catch (final IOException failure) {
+            throw DiskFaults.naming(file, failure);
         }
         boolean hasFrame = true;
         while (hasFrame && position - first + HEADER <= length) {
@@ -132,6 +135,8 @@ final class RecordingScanner {
             try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
                 out.seek(fileOffset);
                 out.write(bytes, 0, (int) Math.min(length, position - first));
+            } catch (final IOException failure) {
+                throw DiskFaults.naming(file, failure);
             }
         }
     }

@@ -78,9 +78,10 @@ public final class Recovery {
             for (final Path file : recovery.segments()) {
                 written.put(file, Files.getLastModifiedTime(file));
             }
-            recovery.apply();
-            for (final Path file : recovery.segments()) {
-                file.toFile().setLastModified(written.get(file).toMillis());
+            try {
+                recovery.apply();
+            } finally {
+                written.forEach((file, time) -> file.toFile().setLastModified(time.toMillis()));
             }
             recovery.notes.forEach(log);
         }
@@ -274,7 +275,29 @@ public final class Recovery {
         return Files.exists(archiveDir.resolve(ADDING_CHECKSUMS));
     }
 
+    /** The last run may have ended with a failed sync, whose pages exist only in the cache. */
+    private void rewriteUnsynced() throws IOException {
+        final boolean isAll = isAddingChecksums();
+        if (log == null || mark == null && !isAll) {
+            return;
+        }
+        log.rewrite(isAll ? 0 : mark.position(), ends.get(log));
+        final List<Entry> entries = terms.entries();
+        for (final Entry entry : entries.subList(isAll ? 0 : mark.entries(), entries.size())) {
+            final Recording part = entry.isSnapshot() ? catalog.get(entry.recordingId()) : null;
+            if (part != null && !dropped.contains(entry)) {
+                part.rewrite(part.start(), part.stop());
+            }
+        }
+        for (final Path file : List.of(TermList.file(nodeDir), VoteFile.file(nodeDir))) {
+            if (Files.exists(file)) {
+                DurableFiles.rewrite(file, 0, Long.MAX_VALUE);
+            }
+        }
+    }
+
     private void apply() throws IOException {
+        rewriteUnsynced();
         if (!withoutChecksums.isEmpty()) {
             DurableFiles.write(archiveDir.resolve(ADDING_CHECKSUMS), new byte[0]);
         }

@@ -1,5 +1,6 @@
 package io.berth.node.disk;
 
+import io.berth.storage.DiskFaults;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,6 +59,9 @@ record SyncMark(long position, int entries, int entriesChecksum, long vote) {
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
             out.write(bytes, 0);
             out.force(false);
+        } catch (final IOException failure) {
+            // Each attempt writes the whole mark, so a retry is safe even after a failed sync.
+            throw DiskFaults.naming(file, failure);
         }
     }
 
