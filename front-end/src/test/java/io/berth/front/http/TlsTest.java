@@ -8,20 +8,32 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.client.InvokeOptions;
 import io.berth.config.ConfigurationException;
+import io.berth.front.FrontEnd;
+import io.berth.front.FrontEndSettings;
+import io.berth.front.access.AccessKeys;
 import io.berth.front.access.LoopbackGate;
 import io.berth.front.access.ServerCertificate;
+import io.berth.metrics.MetricsServer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.agrona.CloseHelper;
@@ -40,6 +52,7 @@ class TlsTest {
     private static final String OPENSSL = "/usr/bin/openssl";
     private static final String ASK = request("GET /base", "", "Host: localhost");
     private static final String SECURE = "200 https://localhost";
+    private static final String KEY_LINE = "KEY = shop/a-secret-of-this-test\n";
 
     @TempDir static Path made;
     @TempDir Path live;
@@ -63,6 +76,7 @@ class TlsTest {
                 "req -x509 -subj /CN=issuer -days 30 -key sec1.key -CA rsa.crt -CAkey rsa.key -out issuer.crt");
         openssl(
                 "req -x509 -subj /CN=leaf -days 30 -key ec.key -CA issuer.crt -CAkey sec1.key -out leaf.crt");
+        openssl("req -x509 -subj /CN=later -days 90 -key sec1.key -out later.crt");
     }
 
     private static void openssl(final String arguments) throws Exception {
@@ -192,6 +206,71 @@ class TlsTest {
         assertTrue(log.get(0).contains("expired at"), log::toString);
         assertTrue(log.get(1).contains("no complete certificate chain"), log::toString);
         assertEquals(SECURE, trusting("ec").send(ASK).answer().summary());
+    }
+
+    @Test
+    void shouldReportFaultyFilesAndTheExpiryOfTheCertificateInUse() throws Exception {
+        final Path keys = Files.writeString(live.resolve("keys"), KEY_LINE);
+        try (DatagramSocket silentNode = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"));
+                FrontEnd frontEnd =
+                        FrontEnd.start(settings(silentNode.getLocalPort(), keys), line -> {})) {
+            awaitMetrics(frontEnd, 0, 0, "ec");
+
+            install("later.crt", "crt");
+            awaitMetrics(frontEnd, 0, 1, "ec");
+
+            install("sec1.key", "key");
+            Files.writeString(keys, "not a key\n", StandardOpenOption.APPEND);
+            awaitMetrics(frontEnd, 1, 0, "later");
+
+            Files.writeString(keys, KEY_LINE);
+            awaitMetrics(frontEnd, 0, 0, "later");
+        }
+    }
+
+    private FrontEndSettings settings(final int nodePort, final Path keys) throws IOException {
+        return new FrontEndSettings(
+                new InetSocketAddress("127.0.0.1", 0),
+                "0=127.0.0.1:" + nodePort,
+                null,
+                new AccessKeys(keys),
+                Served.ROOMY,
+                InvokeOptions.defaults(),
+                0,
+                install("ec.crt", "crt"),
+                install("ec.key", "key"),
+                null,
+                0);
+    }
+
+    private static void awaitMetrics(
+            final FrontEnd frontEnd,
+            final int keysFaulty,
+            final int certificateFaulty,
+            final String inUse)
+            throws Exception {
+        final X509Certificate expected =
+                (X509Certificate)
+                        CertificateFactory.getInstance("X.509")
+                                .generateCertificate(
+                                        new ByteArrayInputStream(
+                                                text(inUse + ".crt").getBytes(UTF_8)));
+        final List<String> wanted =
+                List.of(
+                        "berth_front_file_faulty{file=\"access-keys\"} " + (double) keysFaulty,
+                        "berth_front_file_faulty{file=\"certificate\"} "
+                                + (double) certificateFaulty,
+                        "berth_front_certificate_expiry_timestamp_seconds "
+                                + (double) expected.getNotAfter().toInstant().getEpochSecond());
+        final long deadlineNs = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        while (true) {
+            final String metrics = new String(MetricsServer.scrape(frontEnd), UTF_8);
+            if (metrics.lines().toList().containsAll(wanted)) {
+                return;
+            }
+            assertTrue(System.nanoTime() < deadlineNs, () -> wanted + " is not in " + metrics);
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+        }
     }
 
     @ParameterizedTest
