@@ -1,5 +1,6 @@
 package io.berth.front;
 
+import io.berth.client.protocol.ClientSettings;
 import io.berth.client.transport.KeyFinder;
 import io.berth.config.BackgroundThread;
 import io.berth.config.ProcessProperties;
@@ -15,9 +16,11 @@ import io.berth.front.http.AccessLog;
 import io.berth.front.http.Gate;
 import io.berth.front.http.HttpServer;
 import io.berth.front.http.Routes;
+import io.berth.front.invoke.CallSlots;
 import io.berth.front.invoke.CapacityCheck;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.Invoker;
+import io.berth.front.invoke.OnDemandClient;
 import io.berth.front.invoke.Streams;
 import io.berth.front.invoke.WorkerSizes;
 import io.berth.front.page.PageRoutes;
@@ -50,6 +53,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final AccessLog accessLog;
 
     private final CellClients cell;
+    private final OnDemandClient secondClient;
     private final ControlPlane control;
     private final HttpServer server;
     private final BackgroundThread care = new BackgroundThread("berth-front-care", 0, this::care);
@@ -64,6 +68,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                                 settings.tlsCertificate(), settings.tlsKey(), Clock.systemUTC());
         accessLog = settings.accessLog() == null ? null : openAccessLog();
         cell = new CellClients(settings.ingress(), log);
+        secondClient = new OnDemandClient(cell::connectForCalls);
         control = new ControlPlane(cell);
         nameTenants();
         final Gate gate =
@@ -98,7 +103,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         final AnyNode nodes = new AnyNode(cell.ingress(), () -> KeyFinder.find(cell.ingress()));
         final Invoker once =
                 new OnceInvoker(
-                        Invoker.of(cell.calls()),
+                        new CallSlots(
+                                Invoker.of(cell.calls()), secondClient, ClientSettings.MAX_SLOTS),
                         new NodeLookout(
                                 ControlChannel.to(
                                         cell.ingress(), () -> KeyFinder.find(cell.ingress()))),
@@ -140,6 +146,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             } else {
                 cell.rest();
             }
+            secondClient.closeIfIdle();
             if (settings.accessKeys() != null) {
                 settings.accessKeys().refresh(log);
                 nameTenants();
@@ -211,6 +218,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             log.accept("cancels the calls that have not ended within " + FrontEndSettings.DRAIN);
         }
         care.close();
+        secondClient.close();
         cell.close();
         server.drain(LAST_ANSWERS_NS);
         server.close();

@@ -27,6 +27,7 @@ public final class CellClients implements AutoCloseable {
     private static final int MOST_WORKERS = 1_024;
 
     private final String ingress;
+    private final Consumer<String> log;
     private final BerthClient calls;
     private final ReentrantLock asking = new ReentrantLock(true);
 
@@ -41,13 +42,18 @@ public final class CellClients implements AutoCloseable {
     /** Begins to connect, with the key that {@code KeyFinder} finds. */
     public CellClients(final String ingress, final Consumer<String> log) {
         this.ingress = ingress;
-        calls =
-                BerthClient.connect(
-                        new InvokeClientContext()
-                                .ingressEndpoints(ingress)
-                                .settings(ClientSettings.defaults().with(CellClients::configure))
-                                .maxWorkerConnections(MOST_WORKERS)
-                                .errorHandler(error -> tell(error.toString(), log)));
+        this.log = log;
+        calls = connectForCalls();
+    }
+
+    /** Begins to connect another client like {@link #calls}, which the caller must close. */
+    public BerthClient connectForCalls() {
+        return BerthClient.connect(
+                new InvokeClientContext()
+                        .ingressEndpoints(ingress)
+                        .settings(ClientSettings.defaults().with(CellClients::configure))
+                        .maxWorkerConnections(MOST_WORKERS)
+                        .errorHandler(error -> tell(error.toString())));
     }
 
     private static void configure(final ClientSettings.Draft settings) {
@@ -56,7 +62,7 @@ public final class CellClients implements AutoCloseable {
     }
 
     /** A cell that is down causes the same error with every attempt to reach it. */
-    private synchronized void tell(final String error, final Consumer<String> log) {
+    private synchronized void tell(final String error) {
         if (!error.equals(lastError)
                 || System.nanoTime() - lastErrorNs > TimeUnit.MINUTES.toNanos(1)) {
             lastError = error;
