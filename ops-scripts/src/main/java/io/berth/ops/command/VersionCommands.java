@@ -1,5 +1,8 @@
 package io.berth.ops.command;
 
+import io.berth.client.AdminException;
+import io.berth.client.AdminReply;
+import io.berth.client.AdminVersions;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.TenantInfo;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,6 +63,9 @@ final class VersionCommands {
             }
             final int version =
                     cell.changeVersions("publish " + title(before), it -> it.publish(before));
+            if (alias != null) {
+                pointAt(cell, version, version == before.nextVersion());
+            }
             out.println(
                     title(before)
                             + (version == before.nextVersion()
@@ -71,12 +78,26 @@ final class VersionCommands {
                         "workers read its jar by its path: leave that file as it is, or deploy with --isolated");
             }
             if (alias != null) {
-                point(cell, read(cell, function), alias, Route.to(version));
                 out.println(VersionText.line(read(cell, function), alias));
             }
             final Map<String, Object> report = VersionText.report(read(cell, function));
             report.put("published", version);
             return report;
+        }
+
+        /** Only the cluster knows whether its table of aliases has room. */
+        private void pointAt(final AdminSession cell, final int version, final boolean isNew) {
+            final FunctionVersions read = read(cell, function);
+            final Runnable step = () -> point(cell, read, alias, Route.to(version));
+            if (isNew) {
+                finishOrUndo(
+                        cell,
+                        step,
+                        read.nameOf(version) + " was published",
+                        it -> it.delete(read, find(read, Qualifier.nameOf(version))));
+            } else {
+                step.run();
+            }
         }
     }
 
@@ -139,22 +160,43 @@ final class VersionCommands {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             if (route != null && provisioned != null) {
-                checkBothSteps(cell, read(cell, function));
-            }
-            if (provisioned != null
-                    && provisioned == 0
-                    && read(cell, function).find(alias) != null) {
-                provision(cell);
-            }
-            if (route != null) {
+                changeBoth(cell, read(cell, function));
+            } else if (route != null) {
                 point(cell, read(cell, function), alias, route);
-            }
-            if (provisioned != null && provisioned > 0) {
-                provision(cell);
+            } else if (provisioned != null) {
+                provision(cell, read(cell, function));
             }
             final FunctionVersions after = read(cell, function);
             out.println(VersionText.line(after, find(after, alias).name()));
             return VersionText.report(after);
+        }
+
+        private void changeBoth(final AdminSession cell, final FunctionVersions before) {
+            checkBothSteps(cell, before);
+            final Qualifier former = before.find(alias);
+            if (provisioned > 0) {
+                point(cell, before, alias, route);
+                final FunctionVersions read = read(cell, function);
+                finishOrUndo(
+                        cell,
+                        () -> provision(cell, read),
+                        "the alias was set",
+                        it ->
+                                former == null
+                                        ? it.delete(read, find(read, alias))
+                                        : it.setAlias(read, alias, former.route()));
+            } else if (former == null || former.provisioned() == 0) {
+                point(cell, before, alias, route);
+            } else {
+                // An alias can go to $LATEST only without provisioned sandboxes.
+                provision(cell, before);
+                final FunctionVersions read = read(cell, function);
+                finishOrUndo(
+                        cell,
+                        () -> point(cell, read, alias, route),
+                        "its provisioned sandboxes were removed",
+                        it -> it.provision(read, find(read, alias), former.provisioned()));
+            }
         }
 
         /** Route and sandboxes are two changes. Neither is made if the other would be refused. */
@@ -190,8 +232,7 @@ final class VersionCommands {
                             .orElse(Long.MAX_VALUE);
         }
 
-        private void provision(final AdminSession cell) {
-            final FunctionVersions read = read(cell, function);
+        private void provision(final AdminSession cell, final FunctionVersions read) {
             final Qualifier found = find(read, alias);
             checkProvisioned(found.route(), provisioned);
             cell.changeVersions(
@@ -299,6 +340,38 @@ final class VersionCommands {
             } catch (final IOException
                     | InvalidPathException ignored) { // It may be on the workers alone.
             }
+        }
+    }
+
+    /**
+     * Runs the second step of a command, and undoes the first if the second is refused. The first
+     * stays, and the message says so, if the second got no response or somebody else has changed
+     * the function.
+     *
+     * @param undo must depend on the revision that was read after the first step.
+     */
+    private static void finishOrUndo(
+            final AdminSession cell,
+            final Runnable second,
+            final String firstDone,
+            final Function<AdminVersions, AdminReply> undo) {
+        try {
+            second.run();
+        } catch (final CheckFailed ex) {
+            if (ex.getCause() instanceof AdminException || !isUndone(cell, undo)) {
+                throw new CheckFailed(ex.getMessage() + "; " + firstDone + " nevertheless", ex);
+            }
+            throw ex;
+        }
+    }
+
+    private static boolean isUndone(
+            final AdminSession cell, final Function<AdminVersions, AdminReply> undo) {
+        try {
+            cell.changeVersions("undo the first step", undo);
+            return true;
+        } catch (final CheckFailed ex) {
+            return false;
         }
     }
 

@@ -10,6 +10,7 @@ import io.berth.client.AdminClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
+import io.berth.client.PolicyInfo;
 import io.berth.front.http.Json;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.cluster.LocalClusterContext;
@@ -40,6 +41,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 class FunctionChangesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    /** The size of the cluster's table of functions and versions, and of its table of aliases. */
+    private static final int TABLE_SIZE = Qualifier.MAX_VERSIONS + 8;
+
     private static final String FUNCTIONS = "/2015-03-31/functions";
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -51,7 +56,11 @@ class FunctionChangesTest {
     @ValueSource(booleans = {false, true})
     void shouldApplyAllPartsOfAChangeOrNone(final boolean isReleased) throws Exception {
         final LocalClusterContext context =
-                new LocalClusterContext().nodes(1).workers(0).frontEnds(1);
+                new LocalClusterContext()
+                        .nodes(1)
+                        .workers(0)
+                        .frontEnds(1)
+                        .nodeProperty("berth.cell.max.functions", Integer.toString(TABLE_SIZE));
         try (LambdaCell started =
                         new LambdaCell(
                                 isReleased
@@ -83,6 +92,9 @@ class FunctionChangesTest {
             assertRefusedAliasCommandsChangeNothing();
             assertRefusedPublicationDeploysNothing();
             assertLists();
+            assertAliasCommandChangesBothParts();
+            assertFullAliasTablePublishesNothing();
+            assertRefusedPolicyChangesNothing();
         }
     }
 
@@ -141,6 +153,62 @@ class FunctionChangesTest {
         assertEquals(
                 (Qualifier.MAX_VERSIONS + 1) * page.at("/Functions/0/CodeSize").asLong(),
                 usage.path("TotalCodeSize").asLong());
+    }
+
+    private void assertAliasCommandChangesBothParts() {
+        berth(0, "functions alias f a0 2 --provisioned 2");
+        final Qualifier both = versions().find("a0");
+        assertEquals(List.of(Route.to(2), 2), List.of(both.route(), both.provisioned()));
+
+        berth(1, "functions alias f a0 1 --provisioned 3");
+        berth(1, "functions alias f a0 9999 --provisioned 0");
+        assertEquals(both, versions().find("a0"));
+
+        berth(0, "functions alias f a0 latest --provisioned 0");
+        final Qualifier latest = versions().find("a0");
+        assertEquals(List.of(Route.to(0), 0), List.of(latest.route(), latest.provisioned()));
+    }
+
+    private void assertFullAliasTablePublishesNothing() {
+        admin.createFunction(FunctionSettings.defaults("default", "g"));
+        for (int i = Qualifier.MAX_ALIASES; i < TABLE_SIZE; i++) {
+            final String name = "h" + i / Qualifier.MAX_ALIASES;
+            if (i % Qualifier.MAX_ALIASES == 0) {
+                admin.createFunction(FunctionSettings.defaults("default", name));
+            }
+            final FunctionVersions read = admin.versions().read("default", name);
+            assertTrue(admin.versions().setAlias(read, "a" + i, Route.to(0)).isDone());
+        }
+
+        berth(1, "functions publish g --alias live");
+        final FunctionVersions undone = admin.versions().read("default", "g");
+        assertEquals(List.of(1, 2), List.of(undone.versions().size(), undone.nextVersion()));
+
+        berth(0, "functions publish g");
+        berth(1, "functions publish g --alias live");
+        assertEquals(2, admin.versions().read("default", "g").versions().size());
+    }
+
+    /** The cluster accepts the bounds of what the command accepts, so it refuses no later step. */
+    private void assertRefusedPolicyChangesNothing() {
+        final PolicyInfo before = admin.policy();
+        berth(2, "policy set --lease 20s --max-payload 1k --keep-log 1 --best-of 65");
+        berth(2, "policy set --lease 20s --max-payload 1k --snapshot-interval 59s");
+        berth(2, "policy set --lease 20s --max-payload 7MB");
+        berth(2, "policy set --lease 31s --max-payload 1k");
+        assertEquals(before, admin.policy());
+
+        berth(
+                0,
+                "policy set --max-payload 0 --snapshot-log 1 --snapshot-interval 1m --keep-log 0 --best-of 1"
+                        + " --high-load 0 --unreserved-floor 0 --scale-up 1 --scale-up-period 1ms --provision 1"
+                        + " --provision-period 1ms --quantum 1 --standing-queue 1ms --suspect-after 1 --suspect-for 1ms");
+        berth(
+                0,
+                "policy set --lease 30s --max-payload 6MB --snapshot-log 1048576 --snapshot-interval 168h"
+                        + " --keep-log 1048576 --best-of 64 --high-load 1000 --unreserved-floor 2147483647"
+                        + " --scale-up 1000000 --scale-up-period 1h --provision 1000000 --provision-period 1h"
+                        + " --quantum 1048576 --standing-queue 24h --suspect-after 255 --suspect-for 24h");
     }
 
     private FunctionVersions versions() {
