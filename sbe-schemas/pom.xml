@@ -54,7 +54,7 @@
             <configuration>
               <systemProperties combine.children="append">
                 <systemProperty><key>sbe.target.language</key><value>Java</value></systemProperty>
-                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/generated-sources/sbe</value></systemProperty>
+                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/sbe-output/java</value></systemProperty>
               </systemProperties>
             </configuration>
           </execution>
@@ -66,9 +66,11 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments combine.self="override">
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/EncoderVersions.java</argument>
-                <argument>${project.build.directory}/generated-sources/sbe</argument>
+                <argument>${project.build.directory}/sbe-output/java</argument>
                 <argument>${project.basedir}/src/main/resources/sbe</argument>
+                <argument>${project.build.directory}/generated-sources/sbe</argument>
               </arguments>
             </configuration>
           </execution>
@@ -80,7 +82,7 @@
             <configuration>
               <systemProperties combine.children="append">
                 <systemProperty><key>sbe.target.language</key><value>Cpp</value></systemProperty>
-                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/generated-sources/sbe-cpp</value></systemProperty>
+                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/sbe-output/cpp</value></systemProperty>
               </systemProperties>
             </configuration>
           </execution>
@@ -91,9 +93,11 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments combine.self="override">
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/EncoderVersions.java</argument>
-                <argument>${project.build.directory}/generated-sources/sbe-cpp</argument>
+                <argument>${project.build.directory}/sbe-output/cpp</argument>
                 <argument>${project.basedir}/src/main/resources/sbe</argument>
+                <argument>${project.build.directory}/generated-sources/sbe-cpp</argument>
               </arguments>
             </configuration>
           </execution>

@@ -2,6 +2,9 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -10,7 +13,9 @@ import org.w3c.dom.NodeList;
 /**
  * Run by the build on the generated codecs: each encoder writes the version since which its message
  * looks as it does, not the newest of the schema, so that peers of that version go on reading it.
- * Arguments: the directory of the codecs, that of the schemas.
+ *
+ * <p>The arguments are the generator's output directory, the directory of the schemas, and the
+ * directory to which the finished codecs are moved.
  */
 final class EncoderVersions {
     private static final String JAVA = "(?<= SCHEMA_VERSION = )\\d+";
@@ -31,6 +36,32 @@ final class EncoderVersions {
                                 .parse(schema.toFile())
                                 .getDocumentElement());
             }
+        }
+        moveChanged(Path.of(args[0]), Path.of(args[2]));
+    }
+
+    /** An unchanged codec keeps its modification time, or Maven would recompile every module. */
+    private static void moveChanged(final Path from, final Path to) throws IOException {
+        Files.createDirectories(to);
+        for (final Path file : filesIn(to)) {
+            if (!Files.exists(from.resolve(file))) {
+                Files.delete(to.resolve(file));
+            }
+        }
+        for (final Path file : filesIn(from)) {
+            final Path target = to.resolve(file);
+            if (Files.exists(target) && Files.mismatch(from.resolve(file), target) < 0) {
+                Files.delete(from.resolve(file));
+            } else {
+                Files.createDirectories(target.getParent());
+                Files.move(from.resolve(file), target, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+    }
+
+    private static List<Path> filesIn(final Path directory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
+            return paths.filter(Files::isRegularFile).map(directory::relativize).toList();
         }
     }
 
