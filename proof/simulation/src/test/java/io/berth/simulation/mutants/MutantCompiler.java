@@ -29,6 +29,10 @@ final class MutantCompiler {
 
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
 
+    /** Opening and indexing the class path takes longer than compiling one file. */
+    private final ThreadLocal<JavaFileManager> files =
+            ThreadLocal.withInitial(() -> compiler.getStandardFileManager(null, null, null));
+
     /**
      * @return the classes of the file as it is with the mistake, by name.
      * @throws IllegalArgumentException if the text to be changed is not there exactly once, or does
@@ -42,14 +46,12 @@ final class MutantCompiler {
         final List<String> options =
                 List.of(
                         "-proc:none",
-                        "--release",
-                        "17",
+                        "-XDstringConcat=inline",
                         "-nowarn",
                         "-classpath",
                         System.getProperty("java.class.path"));
         final StringWriter messages = new StringWriter();
-        try (ClassesInMemory classes =
-                new ClassesInMemory(compiler.getStandardFileManager(null, null, null))) {
+        try (ClassesInMemory classes = new ClassesInMemory(files.get())) {
             final boolean isCompiled =
                     compiler.getTask(
                                     messages,
@@ -106,6 +108,11 @@ final class MutantCompiler {
 
         private ClassesInMemory(final JavaFileManager standard) {
             super(standard);
+        }
+
+        @Override
+        public void close() {
+            // The standard file manager stays open for the next mutant.
         }
 
         private Map<String, byte[]> code() {

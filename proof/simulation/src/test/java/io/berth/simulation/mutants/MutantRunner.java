@@ -12,9 +12,12 @@ final class MutantRunner {
 
     private final MutantCompiler compiler = new MutantCompiler();
 
-    /** The code as it is, through the same loader. */
+    private final ThreadLocal<Loaded> unchanged =
+            ThreadLocal.withInitial(() -> new Loaded(Map.of()));
+
+    /** Returns the code as it is, through the same kind of loader, for the calling thread. */
     Loaded unchanged() {
-        return new Loaded(Map.of());
+        return unchanged.get();
     }
 
     /** The code with the mistake. */
