@@ -1,9 +1,11 @@
 package io.berth.ops.cluster;
 
 import io.berth.config.JdkAccess;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** The command line that runs a class in a JVM like this one: same Java, same class path. */
@@ -21,6 +23,9 @@ final class JavaCommand {
                     // loop can watch the sockets of a media driver.
                     "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
 
+    /** Names a class-data archive of the jars on the class path. The long tests set it. */
+    private static final String CLASS_ARCHIVE = "io.berth.class.archive";
+
     private JavaCommand() {}
 
     static List<String> of(
@@ -29,8 +34,7 @@ final class JavaCommand {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(COMMON);
         command.addAll(jvmOptions);
-        command.add("-cp");
-        command.add(classPath());
+        command.addAll(classOptions(classPath(), System.getProperty(CLASS_ARCHIVE, "")));
         command.add(mainClass);
         command.add(argument);
         return command;
@@ -65,5 +69,18 @@ final class JavaCommand {
     private static String classPath() {
         return System.getProperty(
                 "surefire.test.class.path", System.getProperty("java.class.path"));
+    }
+
+    /** A JVM uses an archive only if the class path starts with the archive's jars. */
+    static List<String> classOptions(final String classPath, final String archive) {
+        if (!new File(archive).isFile()) {
+            return List.of("-cp", classPath);
+        }
+        final List<String> entries = new ArrayList<>(List.of(classPath.split(File.pathSeparator)));
+        entries.sort(Comparator.comparing(entry -> !entry.endsWith(".jar")));
+        return List.of(
+                "-XX:SharedArchiveFile=" + archive,
+                "-cp",
+                String.join(File.pathSeparator, entries));
     }
 }
