@@ -70,6 +70,8 @@
     <aws.sdk.version>2.59.7</aws.sdk.version>
     <!-- Tests that take long or need a quiet machine: only in profile long-tests. -->
     <excludedGroups>long</excludedGroups>
+    <!-- Test JVMs of the modules whose fast tests judge no times; such a module sets forkCount to this. -->
+    <berth.forks>2</berth.forks>
     <berth.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</berth.opens>
   </properties>
 
@@ -259,11 +261,16 @@
 
   <profiles>
     <profile>
-      <!-- The tests tagged "long", and no others. -->
+      <!-- The tests tagged "long", and no others. A plain "verify" checks style and dependencies. -->
       <id>long-tests</id>
       <properties>
         <groups>long</groups>
         <excludedGroups/>
+        <berth.forks>1</berth.forks>
+        <checkstyle.skip>true</checkstyle.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.source.skip>true</maven.source.skip>
       </properties>
     </profile>
     <profile>

@@ -9,6 +9,10 @@
   </parent>
   <artifactId>cluster-node</artifactId>
 
+  <properties>
+    <forkCount>${berth.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>media-driver</artifactId></dependency>

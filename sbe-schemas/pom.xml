@@ -9,6 +9,10 @@
   </parent>
   <artifactId>sbe-schemas</artifactId>
 
+  <properties>
+    <forkCount>${berth.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
   </dependencies>

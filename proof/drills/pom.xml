@@ -11,6 +11,10 @@
   <artifactId>drills</artifactId>
   <description>Real processes under faults and load, and the commands that prove or measure</description>
 
+  <properties>
+    <forkCount>${berth.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>history</artifactId></dependency>

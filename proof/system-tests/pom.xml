@@ -16,4 +16,62 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>lambda</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>long-tests</id>
+      <properties>
+        <berth.class.archive>${project.build.directory}/class-archive/classes.jsa</berth.class.archive>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-archive</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argument>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>io.berth.system.ClassArchive</argument>
+                    <argument>${berth.class.archive}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <io.berth.class.archive>${berth.class.archive}</io.berth.class.archive>
+              </systemPropertyVariables>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration><excludedGroups>concurrent</excludedGroups></configuration>
+              </execution>
+              <execution>
+                <!-- These classes judge no times, so two run at once. FreePorts gives each JVM its own block of ports. -->
+                <id>concurrent</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>long &amp; concurrent</groups>
+                  <forkCount>2</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

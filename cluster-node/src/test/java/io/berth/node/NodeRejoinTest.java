@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes: what is asked and fetched is Aeron's. */
 @Timeout(120)
+@Tag("long")
 class NodeRejoinTest {
     private static final int NODES = 3;
     private static final int LIMIT_S = 60;
@@ -92,7 +93,6 @@ class NodeRejoinTest {
     }
 
     /** Cut off once, and with a leader that restarts meanwhile. */
-    @Tag("long")
     @Test
     void shouldFetchSnapshotAndLogFromTheLeaderWhereTheOthersHavePurgedTheirs() throws Exception {
         final TestCell cell = new TestCell(dir, NODES);

@@ -17,6 +17,7 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,7 @@ class SkipEntryTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"clientHello", "sessionClosed", "timerFired", "newTerm"})
     void shouldStopAtTheSameEntryInEachReplayAndGoOnWithoutIt(
@@ -142,6 +144,7 @@ class SkipEntryTest {
                 () -> NodeOperations.snapshotCount(aeronDir) == 1);
     }
 
+    @Tag("long")
     @Test
     void shouldStopWhereTheDigestBeforeTheEntryIsAnother(@TempDir final Path dir) throws Exception {
         final TestCell cell = new TestCell(dir, 1);

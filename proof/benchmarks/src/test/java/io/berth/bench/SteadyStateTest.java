@@ -7,9 +7,11 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Once everything has its size, no entry allocates; what the benchmarks leave is what they had. */
+@Tag("long")
 class SteadyStateTest {
     private static final int SANDBOXES = 1_000;
     private static final int OPERATIONS = 5_000;

@@ -3,9 +3,11 @@ package io.berth.simulation;
 import static io.berth.simulation.PlantedViolation.assertFound;
 import static io.berth.simulation.PlantedViolation.assertFoundByTwin;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plants violations of what operators are promised: each check is shown to fail. */
+@Tag("long")
 class OperatorPromisesTest {
     @Test
     void shouldFindAnUnreservedPoolThatIsOverdrawn() {

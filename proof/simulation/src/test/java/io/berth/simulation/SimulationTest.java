@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class SimulationTest {
         assertTrue(result.calls() > 0 && result.loads() > 0, result.toString());
     }
 
+    @Tag("long")
     @Test
     void shouldLeaveWhatIsProvisionedWhileTheDeathOfALargeWorkerIsSweptUp() {
         // Another function wanted room while what had died still counted as provisioned.
@@ -45,6 +47,7 @@ class SimulationTest {
         assertTrue(new Simulation(settings).run().entries() > 3_000);
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "1008, a provisioned sandbox is stopped under its booking and replaced in one entry",
@@ -84,6 +87,7 @@ class SimulationTest {
         scenario.finish();
     }
 
+    @Tag("long")
     @Test
     void shouldLoadSnapshotsInTheMiddleOfSweepsAndReports() {
         long amidWork = 0;
@@ -98,6 +102,7 @@ class SimulationTest {
         assertTrue(amidWork > 0 && amidReports > 0, amidWork + " and " + amidReports);
     }
 
+    @Tag("long")
     @Test
     void shouldKeepEveryPromiseOverAllLivesWhenOlderSnapshotsAreRestored() {
         long restores = 0;
@@ -109,6 +114,7 @@ class SimulationTest {
         assertTrue(restores > 0, "not one restore in six seeds");
     }
 
+    @Tag("long")
     @Test
     void shouldKeepEveryPromiseWhereClientsBook() {
         long booked = 0;
@@ -123,6 +129,7 @@ class SimulationTest {
     }
 
     /** In every other 32 seeds, without bookings and with them. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(longs = {32, 35, 40, 57})
     void shouldKeepEveryPromiseWhereSandboxesAreShared(final long seed) {
@@ -130,6 +137,7 @@ class SimulationTest {
         shouldKeepEveryPromiseWhateverFails(seed);
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "180344, a sandbox retires for a call that does not wait",
@@ -142,6 +150,7 @@ class SimulationTest {
     }
 
     /** Alone, with bookings, and with shared sandboxes as well. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(longs = {128, 136, 168})
     void shouldKeepEveryPromiseWhereVersionsArePublished(final long seed) {
@@ -152,6 +161,7 @@ class SimulationTest {
     }
 
     /** In these seeds callers want more CPU than there is; the second begins at level 2. */
+    @Tag("long")
     @Test
     void shouldKeepEveryPromiseWhereCpusAreShort() {
         SweepTotals totals = SweepTotals.NONE;
@@ -173,6 +183,7 @@ class SimulationTest {
                 totals.load().toString());
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{2}")
     @CsvSource({
         "1594, 1500, a booking is revoked while its worker is away and its sandbox then retires",
@@ -186,6 +197,7 @@ class SimulationTest {
         assertTrue(new Simulation(settings).run().entries() >= entries, what);
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{2}")
     @CsvSource({
         "225, 1100, a page is written between a loss of provisioned sandboxes and a start",

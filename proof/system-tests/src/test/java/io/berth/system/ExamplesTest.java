@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** From a directory to a result, by commands alone, on the one cell that the first run starts. */
 @Tag("long")
 @Timeout(300)
+@Tag("concurrent")
 class ExamplesTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Duration LIMIT = Duration.ofSeconds(120);

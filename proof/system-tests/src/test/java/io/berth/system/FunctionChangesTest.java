@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Changes with several parts, and lists, on today's nodes and on those of release 0.2. */
 @Tag("long")
 @Timeout(180)
+@Tag("concurrent")
 class FunctionChangesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -22,10 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Java function from a jar, called through the whole path. */
+@Tag("long")
+@Tag("concurrent")
 class HandlerFunctionTest {
     private static final String SOURCE =
             """

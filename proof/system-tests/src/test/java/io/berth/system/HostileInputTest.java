@@ -23,12 +23,14 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random bytes, truncated messages and unknown templates: counted, answered or ignored, and every
  * process goes on.
  */
+@Tag("long")
 class HostileInputTest {
     private static final int MESSAGES = 500;
     private static final int LONGEST = 1_000;

@@ -12,10 +12,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@Tag("long")
+@Tag("concurrent")
 class Ipv6Test {
     @Test
     void shouldServeOnIpv6UnderTheAddressesThatTheClusterNames() {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Lambda's own runtime client for Node, from npm, on a real cell. */
 @Tag("long")
 @Timeout(300)
+@Tag("concurrent")
 class OfficialNodeClientTest {
     private static final Path BUILD =
             Path.of("src/test/resources/functions/node-client/build.sh").toAbsolutePath();

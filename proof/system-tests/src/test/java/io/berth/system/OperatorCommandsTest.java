@@ -17,10 +17,12 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operator's commands against a real local cluster, as typed in a terminal. */
+@Tag("long")
 class OperatorCommandsTest {
     private final ObjectMapper json = new ObjectMapper();
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * no control service, so the backup has to come from the node's files.
  */
 @Tag("long")
+@Tag("concurrent")
 class ReleasedBackupTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int FUNCTIONS = 1_700;

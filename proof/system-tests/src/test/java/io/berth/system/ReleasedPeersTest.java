@@ -16,12 +16,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes, workers and clients of a release work with those of this version. */
+@Tag("long")
+@Tag("concurrent")
 class ReleasedPeersTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 

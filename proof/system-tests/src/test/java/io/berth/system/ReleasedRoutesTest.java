@@ -8,11 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The front end, the control ports and the metrics servers still serve what a release served. */
+@Tag("long")
+@Tag("concurrent")
 class ReleasedRoutesTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 

@@ -21,12 +21,14 @@ import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A worker whose host breaks and is repaired. Each test has a sandbox directory of its own. */
+@Tag("long")
 class HostFaultTest extends RealProcesses {
     private static final String RECOVERED =
             "the fault of the host is over: sandboxes can start again";

@@ -19,10 +19,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("long")
 class DaySimulatorTest {
     private static final double MB_NS_PER_GB_HOUR = 1024.0 * 3600e9;
     private static final PolicyPair FIXED = PolicyPair.of("hybrid", "fixed");

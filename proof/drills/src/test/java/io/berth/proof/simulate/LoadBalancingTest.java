@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.proof.trace.HotFunctions;
 import io.berth.proof.trace.Trace;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the rules of load achieve in one simulated minute of hot functions. */
+@Tag("long")
 class LoadBalancingTest {
     @ParameterizedTest
     @CsvSource({"0, 1", "4, 2"})

@@ -3,6 +3,7 @@ package io.berth.simulation.mutants;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Mistakes that are found by what clients and workers recorded alone: the checkers that see the
  * log, and the state machine's own invariants, are not asked. {@link MutantsTest} has all mistakes.
  */
+@Tag("long")
 class HistoryMutantsTest {
     private static final MutantRunner RUNNER = new MutantRunner();
 

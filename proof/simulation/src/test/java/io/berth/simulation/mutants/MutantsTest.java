@@ -25,6 +25,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * The checker can fail: each mistake that is planted in the state machine or in a protocol is found
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.TestFactory;
  * looks for seeds.
  */
 @Tag("long")
+@Execution(ExecutionMode.SAME_THREAD) // It has a thread pool of its own.
 class MutantsTest {
     private static final long LONGEST_RUN_S = 120;
     private static final int MORE_SEEDS = 12;

@@ -25,13 +25,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -54,14 +54,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Lambda's control plane and function URLs on a real cell, through two front ends in turn. */
 @Tag("long")
 @Timeout(180)
+@Tag("concurrent")
 class ControlPlaneTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** Where it is missing, only the statuses are compared. */
-    private static final Path RECORDED =
-            Path.of(
-                    System.getProperty("berth.lambda.recorded", "../../../shared/lambda"),
-                    "test_lambda_api.snapshot.json");
+    /** Without the recordings, only the statuses are compared. */
+    private static final String RECORDED = "test_lambda_api.snapshot.json";
 
     private static final ObjectMapper SHORTHAND =
             JsonMapper.builder()
@@ -92,8 +90,11 @@ class ControlPlaneTest {
     }
 
     static Stream<Arguments> scenarios() throws IOException {
+        final Optional<Path> recordings = Recordings.find(ControlPlaneTest.class);
         final JsonNode recorded =
-                Files.exists(RECORDED) ? Json.MAPPER.readTree(RECORDED.toFile()) : null;
+                recordings.isPresent()
+                        ? Json.MAPPER.readTree(recordings.get().resolve(RECORDED).toFile())
+                        : null;
         try (InputStream in =
                 ControlPlaneTest.class.getResourceAsStream("/lambda/control-plane.txt")) {
             return Stream.of(new String(in.readAllBytes(), UTF_8).split("\n\n"))

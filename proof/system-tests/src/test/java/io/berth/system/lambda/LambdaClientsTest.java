@@ -20,6 +20,7 @@ import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.ops.cluster.PropertiesFile;
 import io.berth.proof.front.AwsProgram;
 import io.berth.proof.harness.Harness;
+import io.berth.system.Installed;
 import io.berth.wire.PayloadLimits;
 import java.io.IOException;
 import java.net.Socket;
@@ -55,13 +56,11 @@ import software.amazon.awssdk.services.lambda.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.lambda.model.TooManyRequestsException;
 
 /** AWS's own clients on one cell. One front end has no access keys, the other checks signatures. */
-@Tag("long")
 @Timeout(300)
+@Tag("concurrent")
 class LambdaClientsTest {
     private static final Path FILES = Path.of("src/test/resources/lambda").toAbsolutePath();
-    private static final Path RECORDED =
-            Path.of(System.getProperty("berth.lambda.recorded", "../../../shared/lambda"))
-                    .toAbsolutePath();
+
     private static final String PYTHON = "/usr/bin/python3";
     private static final int OPEN = 0;
     private static final int SIGNED = 1;
@@ -89,6 +88,8 @@ class LambdaClientsTest {
 
     @BeforeAll
     static void start() throws IOException {
+        Installed.program("python3");
+        Installed.program("node");
         cell = new LambdaCell(new LocalClusterContext().nodes(1).workers(1).frontEnds(2));
         final AccessKeys keys = AccessKeys.loadOrMake(home.resolve("access.keys"));
         key = keys.add("default");
@@ -186,18 +187,21 @@ class LambdaClientsTest {
                 "python3-boto3 is missing");
     }
 
+    @Tag("long")
     @Test
     void shouldServeTheCommandLine() throws Exception {
         assumeTrue(Files.exists(Path.of("/usr/bin/aws")), "awscli is missing");
         assertEquals(LIFE, run("bash", "with-cli.sh"));
     }
 
+    @Tag("long")
     @Test
     void shouldServeBoto3() throws Exception {
         assumeBoto3();
         assertEquals(LIFE, run(PYTHON, "with_boto3.py"));
     }
 
+    @Tag("long")
     @Test
     void shouldServeTheSdkForJavaScript() throws Exception {
         assumeTrue(
@@ -239,10 +243,11 @@ class LambdaClientsTest {
     }
 
     /** The recordings are no part of the repository: without them there is no such test. */
+    @Tag("long")
     @TestFactory
     Stream<DynamicTest> shouldAnswerAsLambdaWasRecordedTo() {
         return DynamicTest.stream(
-                Stream.of(RECORDED).filter(Files::exists),
+                Recordings.find(LambdaClientsTest.class).stream(),
                 folder -> "field by field",
                 folder -> {
                     assumeBoto3();
@@ -260,6 +265,7 @@ class LambdaClientsTest {
                 });
     }
 
+    @Tag("long")
     @Test
     void shouldCarrySixMegabytesAndAClientContext() {
         final String largest = "'" + "x".repeat(PayloadLimits.WHOLE - 13) + "'";
@@ -280,11 +286,13 @@ class LambdaClientsTest {
         assertEquals("{\"to\": \"Zoë\"}", answer.payload().asUtf8String().replace("\\u00eb", "ë"));
     }
 
+    @Tag("long")
     @Test
     void shouldBeReachedByFunctions() {
         assertEquals("\"inner\"", invoke("echo", "{'call': 'echo:1'}").payload().asUtf8String());
     }
 
+    @Tag("long")
     @Test
     void shouldLetInByKeyAndOnlyToTheTenantsOfItsOwn() {
         final Consumer<LambdaClient> call = client -> client.invoke(to -> to.functionName("echo"));
@@ -344,6 +352,7 @@ class LambdaClientsTest {
                         .getClass());
     }
 
+    @Tag("long")
     @Test
     void shouldRunAStreamToItsEndWhoseReaderHasGone() throws IOException {
         create("unread", "nodejs20.x", "stream.handler");
@@ -362,6 +371,7 @@ class LambdaClientsTest {
                 () -> cell.operator().describeFunction("default", "unread").idle() == 1);
     }
 
+    @Tag("long")
     @Test
     void shouldHoldALimitOverFrontEndsAndAnswerEveryCallWhenItEnds() {
         create("single");
@@ -401,6 +411,7 @@ class LambdaClientsTest {
         return cell.operator().describeFunction("default", function).busy() == 1;
     }
 
+    @Tag("long")
     @Test
     void shouldCallMoreNamesThanAClientHasRoomFor() {
         try (BerthClient client =
