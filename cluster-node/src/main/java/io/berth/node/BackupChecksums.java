@@ -8,7 +8,6 @@ import io.berth.control.Sha256;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.Recovery;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,10 +60,7 @@ public final class BackupChecksums {
      */
     public static boolean verifyState(final Path directory) throws IOException {
         final Path file = directory.resolve(BackupManifest.FILE);
-        final Fields fields;
-        try (InputStream in = Files.newInputStream(file)) {
-            fields = Fields.read(in);
-        }
+        final Fields fields = BackupManifest.fieldsIn(directory);
         final String files = fields.text(FILES);
         final String ownDigest = fields.text(DIGEST + BackupManifest.FILE);
         final boolean hasDigests = !files.isEmpty() || !ownDigest.isEmpty();

@@ -1,10 +1,12 @@
 package io.berth.node;
 
+import io.berth.config.SettingsFile;
 import io.berth.control.Fields;
+import io.berth.node.disk.DamageException;
 import io.berth.node.disk.Recovery;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -46,14 +48,38 @@ public record BackupManifest(String cluster, int node, int cellEpoch, long bytes
 
     /** Reads that of the backup in a directory. */
     public static BackupManifest read(final Path directory) throws IOException {
-        try (InputStream in = Files.newInputStream(directory.resolve(FILE))) {
-            final Fields fields = Fields.read(in);
-            return new BackupManifest(
-                    fields.text("cluster"),
-                    (int) fields.number("node"),
-                    (int) fields.number("cell.epoch"),
-                    fields.number("bytes"),
-                    fields.text("taken.at"));
+        final Fields fields = fieldsIn(directory);
+        return new BackupManifest(
+                fields.text("cluster"),
+                (int) number(fields, "node", directory),
+                (int) number(fields, "cell.epoch", directory),
+                number(fields, "bytes", directory),
+                fields.text("taken.at"));
+    }
+
+    /** Whether a directory has a manifest, be it damaged or not. */
+    public static boolean isIn(final Path directory) {
+        return Files.isRegularFile(directory.resolve(FILE));
+    }
+
+    /** An editor or a transfer in text mode may have changed the encoding and the blanks. */
+    static Fields fieldsIn(final Path directory) throws IOException {
+        final Path file = directory.resolve(FILE);
+        final Fields fields = new Fields();
+        try {
+            SettingsFile.read(file, warning -> {}).forEach(fields::with);
+        } catch (final CharacterCodingException notText) {
+            throw new DamageException(file, "it is not text");
+        }
+        return fields;
+    }
+
+    private static long number(final Fields fields, final String key, final Path directory)
+            throws DamageException {
+        try {
+            return fields.number(key);
+        } catch (final IOException noNumber) {
+            throw new DamageException(directory.resolve(FILE), "it has no number for " + key);
         }
     }
 }

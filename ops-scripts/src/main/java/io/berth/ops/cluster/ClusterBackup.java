@@ -8,6 +8,7 @@ import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +48,17 @@ public final class ClusterBackup {
 
     /** Checks the backup in a directory, and returns the report. */
     public static Map<String, Object> verify(final Path directory, final Consumer<String> lines) {
-        final StoredBackup backup = StoredBackup.in(directory);
+        final StoredBackup backup;
+        try {
+            backup = StoredBackup.in(directory);
+        } catch (final UserError notWhole) {
+            // With a manifest it is a backup that fails the check, and no wrong argument.
+            if (BackupManifest.isIn(directory)
+                    && !(notWhole.getCause() instanceof AccessDeniedException)) {
+                throw new CheckFailed(notWhole.getMessage(), notWhole);
+            }
+            throw notWhole;
+        }
         final int damaged = backup.verify(lines);
         if (damaged > 0) {
             throw new CheckFailed(

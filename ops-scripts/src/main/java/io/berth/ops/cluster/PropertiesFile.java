@@ -1,8 +1,10 @@
 package io.berth.ops.cluster;
 
+import io.berth.config.TextFile;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,12 +26,14 @@ public final class PropertiesFile {
         final Map<String, String> values = new TreeMap<>();
         if (Files.isRegularFile(file)) {
             final Properties properties = new Properties();
-            try (Reader reader = Files.newBufferedReader(file)) {
-                properties.load(reader);
+            try {
+                properties.load(new StringReader(String.join("\n", lines(file))));
             } catch (final IllegalArgumentException ex) {
                 throw new IOException(file + " is not a properties file: " + ex.getMessage(), ex);
             }
-            properties.stringPropertyNames().forEach(k -> values.put(k, properties.getProperty(k)));
+            properties
+                    .stringPropertyNames()
+                    .forEach(k -> values.put(k, properties.getProperty(k).strip()));
         }
         return values;
     }
@@ -51,12 +55,21 @@ public final class PropertiesFile {
         }
         final List<String> lines = new ArrayList<>();
         if (Files.isRegularFile(file)) {
-            lines.addAll(Files.readAllLines(file));
+            lines.addAll(lines(file));
             lines.removeIf(line -> left.containsKey(line.strip().split("[=:\\s]", 2)[0]));
         }
         left.entrySet().forEach(entry -> lines.add(line(entry)));
         DurableFiles.createDirectories(file.getParent());
         DurableFiles.write(file, lines);
+    }
+
+    /** Reads the file in any encoding that the process itself accepts. */
+    private static List<String> lines(final Path file) throws IOException {
+        try {
+            return TextFile.lines(file, Integer.MAX_VALUE);
+        } catch (final CharacterCodingException ex) {
+            throw new IOException(file + " is not a properties file in UTF-8", ex);
+        }
     }
 
     private static String line(final Map.Entry<String, String> entry) {

@@ -1,5 +1,6 @@
 package io.berth.ops.cluster;
 
+import io.berth.code.CodeStore;
 import io.berth.node.BackupChecksums;
 import io.berth.node.BackupManifest;
 import io.berth.node.EpochFiles;
@@ -27,14 +28,13 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         final String none = "no whole backup is in " + directory;
         try {
             final BackupManifest manifest = BackupManifest.read(directory);
-            final long bytes = NodeFiles.bytes(directory);
-            if (!NodeFiles.areIn(directory) || bytes < manifest.bytes()) {
+            if (!NodeFiles.areIn(directory) || NodeFiles.bytes(directory) < manifest.bytes()) {
                 throw new UserError(
-                        none
-                                + ": it has %d of %d bytes; copy it again"
-                                        .formatted(bytes, manifest.bytes()));
+                        none + ": " + whatIsMissing(directory, manifest) + "; copy it again");
             }
             return new StoredBackup(directory, manifest);
+        } catch (final DamageException damage) {
+            throw new UserError(none + ": " + damage.getMessage() + "; use another backup", damage);
         } catch (final AccessDeniedException ex) {
             throw new UserError("cannot read " + ex.getFile() + ": " + Errors.reason(ex), ex);
         } catch (final IOException ex) {
@@ -68,6 +68,29 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         } catch (final IOException ex) {
             throw new UserError("cannot read " + directory + ": " + Errors.reason(ex), ex);
         }
+    }
+
+    private static String whatIsMissing(final Path directory, final BackupManifest manifest)
+            throws IOException {
+        String which;
+        try {
+            which =
+                    BackupChecksums.verifyState(directory)
+                            ? ", because files in "
+                                    + directory.resolve(CodeStore.DIRECTORY)
+                                    + " are missing or cut short"
+                            : "";
+        } catch (final DamageException damage) {
+            which = ", because " + damage.getMessage();
+        }
+        final boolean hasParts =
+                Stream.of("cluster", "archive")
+                        .allMatch(part -> Files.isDirectory(directory.resolve(part)));
+        return (hasParts
+                        ? "it has %d of %d bytes"
+                                .formatted(NodeFiles.bytes(directory), manifest.bytes())
+                        : "it lacks a directory")
+                + which;
     }
 
     /** People name the directory that holds their backups. */

@@ -2,12 +2,15 @@ package io.berth.ops.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.control.Sha256;
+import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -37,8 +40,25 @@ class ClusterBackupTest {
 
             assertEquals(3, CodeStore.filesOf(data).size());
             assertEquals(1, CodeStore.filesOf(data.resolve("replaced")).size());
+            final Path manifest = dir.resolve("backup.properties");
+            final String text = Files.readString(manifest);
+            Files.writeString(manifest, text.replace("\n", " \r\n"), StandardCharsets.UTF_16);
+            assertEquals(true, ClusterBackup.verify(dir, line -> {}).get("verified"));
+
             Files.delete(CodeStore.filesOf(dir).get(0));
             assertThrows(UserError.class, () -> StoredBackup.in(dir));
+            assertFailsTheCheck(dir, "code are missing");
+            Files.delete(dir.resolve("cluster/recording.log"));
+            assertFailsTheCheck(dir, "recording.log is damaged: it is missing");
+            Files.writeString(manifest, text.replace("bytes=", "bytes=x"));
+            assertFailsTheCheck(dir, "backup.properties is damaged: it has no number for bytes");
         }
+    }
+
+    private static void assertFailsTheCheck(final Path backup, final String words) {
+        final String message =
+                assertThrows(CheckFailed.class, () -> ClusterBackup.verify(backup, line -> {}))
+                        .getMessage();
+        assertTrue(message.contains(words), message);
     }
 }
