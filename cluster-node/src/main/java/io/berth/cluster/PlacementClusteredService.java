@@ -393,6 +393,7 @@ public final class PlacementClusteredService implements ClusteredService {
     @Override
     public void onRoleChange(final Cluster.Role newRole) {
         journal.leads(newRole == Cluster.Role.LEADER);
+        sessionLimits.setTakenOver(newRole == Cluster.Role.LEADER);
         if (newRole != Cluster.Role.LEADER) {
             publisher.onLeadershipLost();
             leadership.onLeadershipLost();

@@ -14,6 +14,7 @@ public final class SessionLimits {
     private volatile int workers;
     private volatile int clients;
     private volatile long newest;
+    private volatile boolean isTakenOver;
 
     /**
      * @param forCallers while so many are open, a caller gets only a {@link #reserved} session.
@@ -55,6 +56,15 @@ public final class SessionLimits {
     public void setUses(final int workerSessions, final int clientSessions) {
         workers = workerSessions;
         clients = clientSessions;
+    }
+
+    /** Returns whether the service leads, and so has opened a publication to each session. */
+    public boolean isTakenOver() {
+        return isTakenOver;
+    }
+
+    void setTakenOver(final boolean takenOver) {
+        isTakenOver = takenOver;
     }
 
     /** Sessions that the log has opened and not closed. */

@@ -155,6 +155,7 @@ public final class BerthNode implements AutoCloseable {
         private boolean initialiseCell = true;
         private final NodeStorage storage = new NodeStorage();
         private final SessionLimits sessionLimits;
+        private final NewLeaderGrace grace;
         private NodeAccess access;
         private IngressGuard guard;
         private boolean keepsStorage = true;
@@ -171,6 +172,12 @@ public final class BerthNode implements AutoCloseable {
         public Context(final NodeConfiguration configuration) {
             this.configuration = configuration;
             sessionLimits = new SessionLimits(configuration.maxSessions());
+            grace =
+                    new NewLeaderGrace(
+                            sessionLimits::open,
+                            sessionLimits::isTakenOver,
+                            ProcessClock.INSTANCE::timeNs,
+                            configuration.failover().heartbeatTimeoutNs());
         }
 
         public NodeConfiguration configuration() {
@@ -393,7 +400,7 @@ public final class BerthNode implements AutoCloseable {
                             .markFileDir(marksDir);
             final ElectionPatience patience =
                     new ElectionPatience(
-                            consensus, SystemNanoClock.INSTANCE, this::endLateCandidate);
+                            consensus, SystemNanoClock.INSTANCE, grace, this::endLateCandidate);
             final TruncationGuard truncation =
                     new TruncationGuard(
                             () -> consensus.commitPositionCounter().get(),
@@ -424,8 +431,9 @@ public final class BerthNode implements AutoCloseable {
                     BackgroundThread.onDemand("berth-signatures"));
         }
 
-        IngressGuard guard() {
-            return guard;
+        void installHooks(final ConsensusModule module) {
+            guard.install(module);
+            grace.install(module);
         }
 
         private void endLateCandidate() {

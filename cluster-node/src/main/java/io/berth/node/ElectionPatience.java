@@ -39,6 +39,7 @@ final class ElectionPatience {
 
     private final ConsensusModule.Context consensus;
     private final NanoClock clock;
+    private final NewLeaderGrace grace;
     private final Runnable expiry;
     private final long heartbeatTimeoutNs;
     private final long electionTimeoutNs;
@@ -51,7 +52,11 @@ final class ElectionPatience {
      * @param expiry ends a node that stood still as a candidate until its votes bound nobody.
      */
     ElectionPatience(
-            final ConsensusModule.Context consensus, final NanoClock clock, final Runnable expiry) {
+            final ConsensusModule.Context consensus,
+            final NanoClock clock,
+            final NewLeaderGrace grace,
+            final Runnable expiry) {
+        this.grace = grace;
         this.consensus = consensus;
         this.clock = clock;
         this.expiry = expiry;
@@ -92,6 +97,9 @@ final class ElectionPatience {
     }
 
     void onCycle(final long state) {
+        grace.onCycle(state);
+        consensus.leaderHeartbeatTimeoutNs(
+                Math.max(factor * heartbeatTimeoutNs, hasWinner(state) ? grace.takeoverNs() : 0));
         if (state == ElectionState.CANDIDATE_BALLOT.code()
                 && clock.nanoTime() - lastRoundNs > (VOTE_BINDS - 1) * electionTimeoutNs) {
             // Nothing else takes back a candidacy.
@@ -103,6 +111,11 @@ final class ElectionPatience {
             final int times = state == ElectionState.FOLLOWER_BALLOT.code() ? VOTE_BINDS : factor;
             consensus.electionTimeoutNs(times * electionTimeoutNs);
         }
+    }
+
+    /** The winner's service opens its sessions while the followers join, which slows both down. */
+    private static boolean hasWinner(final long state) {
+        return state > ElectionState.FOLLOWER_BALLOT.code() && state != ElectionState.CLOSED.code();
     }
 
     void onNomination() {

@@ -12,7 +12,6 @@ import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.berth.schemas.protocol.ResumeSessionDecoder;
 import io.berth.wire.SessionCredentials;
-import java.lang.reflect.Field;
 import java.security.MessageDigest;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
@@ -51,22 +50,11 @@ final class IngressGuard implements ControlledFragmentHandler {
      * module's first election ends.
      */
     void install(final ConsensusModule module) {
-        try {
-            final Object agent = field(module, "conductor").get(module);
-            final Object adapter = field(agent, "ingressAdapter").get(agent);
-            final Field assembler = field(adapter, "udpFragmentAssembler");
-            consensus = ((ControlledFragmentAssembler) assembler.get(adapter)).delegate();
-            assembler.set(adapter, new IngressAssembler(this));
-        } catch (final ReflectiveOperationException failure) {
-            throw NodeStartException.badEnvironment(
-                    "sessions can't be guarded with this version of Aeron or Java: " + failure);
-        }
-    }
-
-    private static Field field(final Object owner, final String name) throws NoSuchFieldException {
-        final Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
+        final Object adapter =
+                AeronFields.read(AeronFields.read(module, "conductor"), "ingressAdapter");
+        final String assembler = "udpFragmentAssembler";
+        consensus = ((ControlledFragmentAssembler) AeronFields.read(adapter, assembler)).delegate();
+        AeronFields.write(adapter, assembler, new IngressAssembler(this));
     }
 
     /** Of the request for a session that is in hand. */

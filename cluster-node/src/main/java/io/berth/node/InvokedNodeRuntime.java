@@ -102,7 +102,7 @@ final class InvokedNodeRuntime implements NodeRuntime {
                 ConsensusModule.launch(
                         ctx.invokedConsensusContext(
                                 aeron, archive.invoker(), new RunningIdleStrategy()));
-        ctx.guard().install(consensusModule);
+        ctx.installHooks(consensusModule);
         ctx.waits().follow(consensusModule.context());
         consensusReady.countDown();
     }

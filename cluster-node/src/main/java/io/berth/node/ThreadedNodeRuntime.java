@@ -32,7 +32,7 @@ final class ThreadedNodeRuntime implements NodeRuntime {
             warmUp();
             consensusModule = ConsensusModule.launch(ctx.consensusContext());
             // The module holds no election before the service has started.
-            ctx.guard().install(consensusModule);
+            ctx.installHooks(consensusModule);
             container = ClusteredServiceContainer.launch(ctx.containerContext());
             initialiser = CellInitialiser.startFor(ctx);
         } catch (final Exception e) {

@@ -18,12 +18,22 @@ class ElectionPatienceTest {
                     .electionTimeoutNs(BALLOT_NS);
     private long nowNs = 1;
     private int expiries;
+    private int sessions;
+    private long serviceReadyNs;
+    private int assumedHeartbeats;
+    private final NewLeaderGrace grace =
+            new NewLeaderGrace(
+                    () -> sessions,
+                    () -> nowNs >= this.serviceReadyNs,
+                    () -> nowNs,
+                    NewLeaderGrace.PER_SESSION_NS * 10);
     private final ElectionPatience patience =
-            new ElectionPatience(consensus, () -> nowNs, () -> expiries++);
+            new ElectionPatience(consensus, () -> nowNs, grace, () -> expiries++);
 
     @BeforeEach
     void passCalm() {
         nowNs += 2 * ElectionPatience.CALM_NS;
+        grace.install(timeNs -> assumedHeartbeats++, () -> nowNs += NewLeaderGrace.PER_SESSION_NS);
     }
 
     @Test
@@ -96,6 +106,57 @@ class ElectionPatienceTest {
         patience.onCycle(ElectionState.CANDIDATE_BALLOT.code());
         assertEquals(1, expiries);
         assertTrue(consensus.electionTimeoutNs() > ElectionPatience.CALM_NS, "it may still win");
+    }
+
+    @Test
+    void shouldWaitForAWinnerWithManySessionsButNotForALostLeader() {
+        sessions = 240;
+
+        patience.onCycle(ElectionState.CANVASS.code());
+        assertTimes(1);
+
+        patience.onCycle(ElectionState.FOLLOWER_CATCHUP_AWAIT.code());
+        assertEquals(240 * NewLeaderGrace.PER_SESSION_NS, consensus.leaderHeartbeatTimeoutNs());
+    }
+
+    @Test
+    void shouldSuspendTheHeartbeatTimeoutOnlyWhileANewLeaderTakesOverManySessions() {
+        sessions = 240;
+        patience.onCycle(ElectionState.FOLLOWER_READY.code());
+        assertEquals(0, assumedHeartbeats);
+
+        patience.onCycle(ElectionState.CLOSED.code());
+        nowNs += 229 * NewLeaderGrace.PER_SESSION_NS;
+        patience.onCycle(ElectionState.CLOSED.code());
+        assertEquals(2, assumedHeartbeats);
+
+        nowNs += NewLeaderGrace.PER_SESSION_NS;
+        patience.onCycle(ElectionState.CLOSED.code());
+        assertEquals(2, assumedHeartbeats, "the normal timeout covers the rest");
+    }
+
+    @Test
+    void shouldGiveNoGraceToANewLeaderWithFewSessions() {
+        sessions = 10;
+
+        patience.onCycle(ElectionState.FOLLOWER_READY.code());
+        patience.onCycle(ElectionState.CLOSED.code());
+
+        assertEquals(0, assumedHeartbeats);
+    }
+
+    @Test
+    void shouldLetTheServiceOpenItsSessionsFirstButNotForever() {
+        sessions = 240;
+        serviceReadyNs = nowNs + 20 * NewLeaderGrace.PER_SESSION_NS;
+        patience.onCycle(ElectionState.LEADER_READY.code());
+        assertEquals(serviceReadyNs, nowNs);
+
+        final long startNs = nowNs;
+        serviceReadyNs = Long.MAX_VALUE;
+        patience.onCycle(ElectionState.LEADER_INIT.code());
+        patience.onCycle(ElectionState.LEADER_READY.code());
+        assertTrue(nowNs - startNs < grace.takeoverNs(), "the followers are still waiting");
     }
 
     private void assertTimes(final int times) {
