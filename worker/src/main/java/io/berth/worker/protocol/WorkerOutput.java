@@ -48,6 +48,13 @@ public interface WorkerOutput {
     /** The cluster session has given no answer for too long: close it and connect again. */
     void reconnect();
 
+    /**
+     * The lease has run out, as it does in a long election: the session may yet turn out to work.
+     */
+    default void doubtSession() {
+        reconnect();
+    }
+
     /** The balancer refuses this worker, for good or until it tries again. */
     default void helloRejected(RejectReason reason) {}
 

@@ -497,7 +497,8 @@ public final class WorkerProtocol implements SandboxListener {
 
     private int pollGreeting(final long nowNs) {
         if (connected && registrar.isUnanswered(nowNs)) {
-            replaceSession();
+            leaveSession();
+            registration.output.reconnect();
             return 1;
         }
         return registrar.poll(nowNs);
@@ -507,7 +508,8 @@ public final class WorkerProtocol implements SandboxListener {
         if (registration.lease.isForsaken(nowNs)
                 || nowNs - registration.lease.answeredSendNs()
                         >= registration.settings.unansweredNs()) {
-            replaceSession();
+            leaveSession();
+            registration.output.doubtSession();
             return 1;
         }
         int work = resync.poll(nowNs);
@@ -517,11 +519,10 @@ public final class WorkerProtocol implements SandboxListener {
         return work + reports.poll(nowNs) + pulses.poll(nowNs, events.lastAdded());
     }
 
-    private void replaceSession() {
+    private void leaveSession() {
         connected = false;
         registration.state = RegistrationState.DISCONNECTED;
         reports.abandon();
-        registration.output.reconnect();
     }
 
     // ---- incarnations

@@ -95,6 +95,11 @@ public final class WorkerTransport implements WorkerOutput {
     }
 
     @Override
+    public void doubtSession() {
+        link.doubt(clock.nanoTime());
+    }
+
+    @Override
     public void halt(final HaltReason reason) {
         halt.accept(reason);
     }
