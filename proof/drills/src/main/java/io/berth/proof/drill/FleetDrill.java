@@ -13,6 +13,7 @@ import io.berth.proof.harness.DrillLoad;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.SyntheticFleet;
 import io.berth.schemas.protocol.WorkerState;
+import io.berth.transport.DriverDirectory;
 import java.net.URI;
 import java.util.List;
 import java.util.Queue;
@@ -34,6 +35,13 @@ public final class FleetDrill {
     private static final String FUNCTION = "web";
     private static final int FRONT_ENDS = 2;
     private static final int HTTP_CALLS = 50;
+
+    /**
+     * The workers alone keep most of a small machine busy, so the load is lighter than in other
+     * drills.
+     */
+    private static final int RATE_DIVISOR = 10;
+
     private static final long GAP_WINDOW_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOOK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -50,6 +58,7 @@ public final class FleetDrill {
     }
 
     private static void run(final DrillContext ctx, final int workers) {
+        ctx.own((AutoCloseable) DriverDirectory::clearAbandoned);
         final LocalCluster cluster =
                 ctx.start(ctx.newCluster().workers(0).frontEnds(FRONT_ENDS).records(false));
         final LocalProcess fleet = SyntheticFleet.start(cluster, workers);
@@ -63,8 +72,9 @@ public final class FleetDrill {
                 IntStream.range(0, FRONT_ENDS)
                         .mapToObj(i -> ctx.own(new HttpLoad(cluster.frontEnds().url(i))))
                         .toList();
-        final DrillLoad load = ctx.loggedLoad(ctx.shape());
-        load.awaitMoreEnds(3 * ctx.settings().ratePerSecond());
+        final int rate = Math.max(1, ctx.settings().ratePerSecond() / RATE_DIVISOR);
+        final DrillLoad load = ctx.loggedLoad(ctx.shape().withRate(rate));
+        load.awaitMoreEnds(3 * rate);
         awaitMoreCalls(ctx, callers);
         ctx.awaitHealthy();
 
@@ -76,7 +86,7 @@ public final class FleetDrill {
         ctx.measured("electionMs", Harness.msSince(strikeNs));
         awaitActive(ctx, fleet, workers);
         ctx.measured("workersBackMs", Harness.msSince(strikeNs));
-        load.awaitMoreEnds(2 * ctx.settings().ratePerSecond());
+        load.awaitMoreEnds(2 * rate);
         awaitMoreCalls(ctx, callers);
         ctx.measured("gapMs", load.longestGapMs(strikeNs, strikeNs + GAP_WINDOW_NS));
         ctx.measured(

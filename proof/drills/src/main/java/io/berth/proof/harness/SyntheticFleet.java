@@ -8,6 +8,7 @@ import io.berth.config.ProcessProperties;
 import io.berth.ops.cluster.KeyFiles;
 import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalProcess;
+import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.FreePorts;
 import io.berth.wire.KeyFile;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -30,7 +32,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * A process with many workers for synthetic functions. Each is the real worker's agent with a
- * session and ports of its own; they share one media driver and one thread.
+ * session and ports of its own; they share media drivers and threads in groups.
  */
 public final class SyntheticFleet {
     /** Each worker takes two ports, and a process has a block of 500. */
@@ -39,6 +41,17 @@ public final class SyntheticFleet {
     private static final String COUNT = "fleet.workers";
     private static final String KEYS = "berth.keys.file";
     private static final int ZONES = 3;
+
+    /**
+     * Each worker blocks its thread while it connects to a new leader, and longer the more streams
+     * the driver has. In a larger group the others would miss their leases meanwhile.
+     */
+    private static final int GROUP_SIZE = 60;
+
+    private static final int MAX_DRIVER_TURNS = 8;
+
+    /** The fleet stands in for other machines, so it must leave the CPUs to the nodes. */
+    private static final long IDLE_MS = 15;
 
     /** A worker's counters and those of its streams take as much room as this many streams. */
     private static final int STREAMS_PER_WORKER = 32;
@@ -51,7 +64,6 @@ public final class SyntheticFleet {
     private final ProcessLog log = new ProcessLog(System.err, "synthetic fleet");
     private final AtomicLong errors = new AtomicLong();
     private final FreePorts ports = new FreePorts();
-    private final List<WorkerAgent> workers = new ArrayList<>();
 
     private SyntheticFleet(final Path file) {
         home = file.toAbsolutePath().getParent();
@@ -68,7 +80,7 @@ public final class SyntheticFleet {
                 cluster.addClient(
                         "fleet",
                         SyntheticFleet.class.getName(),
-                        List.of("-Xmx1g", "-XX:+UseSerialGC"),
+                        List.of("-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
                         false,
                         Map.of(COUNT, Integer.toString(count), KEYS, keys.toString()));
         cluster.start(process);
@@ -76,28 +88,55 @@ public final class SyntheticFleet {
     }
 
     /** Takes the path of its properties file, and runs until it is killed or a worker halts. */
-    public static void main(final String[] args) throws IOException {
+    public static void main(final String[] args) throws IOException, InterruptedException {
         new SyntheticFleet(Path.of(args[0])).run();
         System.exit(1);
     }
 
-    private void run() throws IOException {
+    private void run() throws IOException, InterruptedException {
         final int count = settings.number(COUNT, 1, 1, MOST_WORKERS);
+        final List<WorkerContext> contexts = new ArrayList<>();
+        for (int worker = 0; worker < count; worker++) {
+            contexts.add(context(worker));
+        }
+        final CountDownLatch ended = new CountDownLatch(1);
+        final long startNs = System.nanoTime();
+        for (int i = 0; i < count; i += GROUP_SIZE) {
+            final int first = i;
+            final List<WorkerContext> group =
+                    contexts.subList(first, Math.min(count, first + GROUP_SIZE));
+            new Thread(
+                            () -> {
+                                try {
+                                    runGroup(group, startNs + first * START_INTERVAL_NS);
+                                } finally {
+                                    ended.countDown();
+                                }
+                            },
+                            name(first))
+                    .start();
+        }
+        ended.await();
+    }
+
+    private void runGroup(final List<WorkerContext> group, final long startNs) {
+        final List<WorkerAgent> workers = new ArrayList<>();
         final ErrorHandler errorHandler =
                 problem -> {
                     errors.incrementAndGet();
                     log.accept("error: " + problem);
                 };
-        try (MediaDriver driver =
-                        MediaDriver.launch(
+        try (DriverDirectory directory = DriverDirectory.takeNew("berth-fleet-");
+                MediaDriver driver =
+                        directory.launch(
                                 DriverSetup.withCountersFor(
                                                 DriverSetup.newContext(),
-                                                STREAMS_PER_WORKER * count)
-                                        .aeronDirectoryName(settings.text("berth.aeron.dir"))
+                                                STREAMS_PER_WORKER * group.size())
                                         .threadingMode(ThreadingMode.INVOKER)
                                         .asyncExecutorEnabled(false)
                                         .publicationTermBufferLength(1 << 20)
-                                        .errorHandler(errorHandler));
+                                        .errorHandler(errorHandler),
+                                0);
                 Aeron aeron =
                         Aeron.connect(
                                 DriverSetup.newClientContext(driver.aeronDirectoryName())
@@ -107,24 +146,34 @@ public final class SyntheticFleet {
                                         .subscriberErrorHandler(errorHandler))) {
             // The driver gets one turn in a round, not one for each worker.
             final AgentInvoker noDriver = new AgentInvoker(errorHandler, null, new NoWork());
-            final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
-            long nextStartNs = System.nanoTime();
+            final IdleStrategy idle = new SleepingMillisIdleStrategy(IDLE_MS);
+            long nextStartNs = startNs;
             while (true) {
-                if (workers.size() < count && System.nanoTime() - nextStartNs >= 0) {
+                if (workers.size() < group.size() && System.nanoTime() - nextStartNs >= 0) {
                     workers.add(
-                            new WorkerAgent(context(workers.size()), noDriver, aeron, errors, log));
+                            new WorkerAgent(
+                                    group.get(workers.size()), noDriver, aeron, errors, log));
                     nextStartNs = System.nanoTime() + START_INTERVAL_NS;
                 }
-                int work = driver.sharedAgentInvoker().invoke();
+                runDriver(driver.sharedAgentInvoker());
                 for (final WorkerAgent worker : workers) {
-                    work += worker.doWork();
+                    worker.doWork();
                     if (worker.haltReason() != null) {
                         log.accept("a worker has halted: " + worker.haltReason());
                         return;
                     }
                 }
-                idle.idle(work);
+                runDriver(driver.sharedAgentInvoker());
+                idle.idle();
             }
+        }
+    }
+
+    /** A driver takes only one command in a turn. */
+    private static void runDriver(final AgentInvoker driver) {
+        int turns = 1;
+        while (driver.invoke() > 0 && turns < MAX_DRIVER_TURNS) {
+            turns++;
         }
     }
 
