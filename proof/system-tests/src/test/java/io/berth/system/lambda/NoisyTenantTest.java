@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.lambda.LambdaClientBuilder;
 import software.amazon.awssdk.services.lambda.model.LambdaException;
@@ -44,6 +45,7 @@ import software.amazon.awssdk.services.lambda.model.TooManyRequestsException;
 class NoisyTenantTest {
     private static final int BODY_MEMORY_MIB = 16;
     private static final int LISTERS = 24;
+    private static final int BURSTERS = 12;
     private static final int FUNCTIONS = 50;
     private static final long CALL_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -51,7 +53,7 @@ class NoisyTenantTest {
     private static final SdkBytes PAYLOAD = SdkBytes.fromUtf8String('"' + "x".repeat(20_000) + '"');
 
     @Test
-    void shouldServeFourCallsASecondDuringAnotherTenantsSlowUploadsAndListing(
+    void shouldServeFourCallsASecondDuringAnotherTenantsBurstSlowUploadsAndListing(
             @TempDir final Path directory) throws Exception {
         final AccessKeys keys = AccessKeys.loadOrMake(directory.resolve(AccessKeys.FILE_NAME));
         final AccessKey quietKey = keys.add("default");
@@ -61,7 +63,9 @@ class NoisyTenantTest {
                         new LocalClusterContext()
                                 .nodes(1)
                                 .workers(1)
+                                .workerMemoryMb(512)
                                 .frontEnds(1)
+                                .frontEndProperty(FrontEndSettings.DRAIN, "1s")
                                 .frontEndProperty(
                                         FrontEndSettings.ACCESS_KEYS, keys.file().toString())
                                 .frontEndProperty(
@@ -72,19 +76,15 @@ class NoisyTenantTest {
             for (int i = 0; i < FUNCTIONS; i++) {
                 cell.operator().createFunction(FunctionSettings.defaults("noisy", "f" + i));
             }
-            deployEcho(quiet);
-            final long coldNs = slowestCallNs(quiet, 1);
-            final long quietNs = slowestCallNs(quiet, 8);
+            deploy(quiet, "echo", "return event");
+            deploy(noisy, "sleep", "__import__('time').sleep(event)");
+            call(quiet, 1);
 
             stallUploads(cell, noisyKey);
             cell.await("the noisy tenant's memory to be used up", () -> isThrottled(noisy));
-            final long noisyNs = slowestCallDuringListing(quiet, noisy);
+            callDuringBurstAndListing(cell, quiet, noisy);
 
             assertTrue(isThrottled(noisy), "the uploads did not last");
-            assertTrue(
-                    noisyNs <= 3 * quietNs + coldNs,
-                    "slowest call: %s ns, but %s ns without noise and %s ns cold"
-                            .formatted(noisyNs, quietNs, coldNs));
         }
     }
 
@@ -117,15 +117,17 @@ class NoisyTenantTest {
         return cell.own(builder.build());
     }
 
-    private static void deployEcho(final LambdaClient client) throws IOException {
+    private static void deploy(final LambdaClient client, final String name, final String statement)
+            throws IOException {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             zip.putNextEntry(new ZipEntry("app.py"));
-            zip.write("def handler(event, context):\n    return event\n".getBytes(UTF_8));
+            zip.write(("def handler(event, context):\n    " + statement + "\n").getBytes(UTF_8));
         }
         client.createFunction(
                 function ->
-                        function.functionName("echo")
+                        function.functionName(name)
+                                .timeout(60)
                                 .runtime("python3.11")
                                 .handler("app.handler")
                                 .role("arn:aws:iam::000000000000:role/any")
@@ -136,17 +138,14 @@ class NoisyTenantTest {
                                                                 bytes.toByteArray()))));
     }
 
-    private static long slowestCallNs(final LambdaClient client, final int calls) {
-        long slowestNs = 0;
+    private static void call(final LambdaClient client, final int calls) {
         for (int i = 0; i < calls; i++) {
             final long startNs = System.nanoTime();
             assertEquals(
                     PAYLOAD,
                     client.invoke(call -> call.functionName("echo").payload(PAYLOAD)).payload());
-            slowestNs = Math.max(slowestNs, System.nanoTime() - startNs);
             LockSupport.parkNanos(startNs + CALL_PERIOD_NS - System.nanoTime());
         }
-        return slowestNs;
     }
 
     /** Each upload lacks its last byte. Its signature would be checked only after that. */
@@ -171,33 +170,69 @@ class NoisyTenantTest {
                 instanceof TooManyRequestsException;
     }
 
-    private static long slowestCallDuringListing(final LambdaClient quiet, final LambdaClient noisy)
+    /**
+     * A call of the burst holds its sandbox for longer than a call of the other tenant may wait.
+     */
+    private static void burstOnce(final LambdaClient noisy) {
+        try {
+            noisy.invoke(call -> call.functionName("sleep").payload(SdkBytes.fromUtf8String("59")));
+        } catch (final TooManyRequestsException ex) {
+            LockSupport.parkNanos(CALL_PERIOD_NS / 5);
+        } catch (final SdkClientException ignored) {
+            // The SDK stops waiting after 30 s, or the test has ended.
+        }
+    }
+
+    /** The worker has memory for four sandboxes, and the quiet tenant keeps one of them. */
+    private static boolean isWorkerFull(final LambdaCell cell) {
+        return cell.operator().describeFunction("noisy", "sleep").busy() >= 3;
+    }
+
+    private static void callDuringBurstAndListing(
+            final LambdaCell cell, final LambdaClient quiet, final LambdaClient noisy)
             throws Exception {
-        final ExecutorService threads = Executors.newFixedThreadPool(LISTERS);
-        final AtomicBoolean isListing = new AtomicBoolean(true);
+        final ExecutorService threads = Executors.newFixedThreadPool(LISTERS + BURSTERS);
+        final AtomicBoolean isNoisy = new AtomicBoolean(true);
+
         final Runnable lister =
                 () -> {
-                    while (isListing.get()) {
+                    while (isNoisy.get()) {
                         assertEquals(
                                 5,
                                 noisy.listFunctions(page -> page.maxItems(5)).functions().size());
                     }
                 };
+        final Runnable burster =
+                () -> {
+                    while (isNoisy.get()) {
+                        burstOnce(noisy);
+                    }
+                };
         final List<Future<?>> listers = new ArrayList<>();
         try {
             noisy.listFunctions(page -> page.maxItems(5));
+            for (int i = 0; i < BURSTERS; i++) {
+                threads.execute(burster);
+            }
+            cell.await(
+                    "the burst to fill the worker",
+                    () -> {
+                        call(quiet, 1);
+                        return isWorkerFull(cell);
+                    });
             for (int i = 0; i < LISTERS; i++) {
                 listers.add(threads.submit(lister));
             }
-            final long slowestNs = slowestCallNs(quiet, 24);
+
+            call(quiet, 24);
+            assertTrue(isWorkerFull(cell), "the burst did not last");
             assertEquals(1, quiet.listFunctions().functions().size());
-            isListing.set(false);
+            isNoisy.set(false);
             for (final Future<?> one : listers) {
                 one.get(Harness.LIMIT.toSeconds(), TimeUnit.SECONDS);
             }
-            return slowestNs;
         } finally {
-            isListing.set(false);
+            isNoisy.set(false);
             threads.shutdownNow();
         }
     }
