@@ -40,7 +40,7 @@ final class ElectionWatch {
 
     private final long limitNs;
     private String state = "";
-    private long position;
+    private long lastProgress;
     private long sinceNs;
     private boolean joining;
     private long joinPosition;
@@ -58,10 +58,16 @@ final class ElectionWatch {
     /**
      * @param electionState name of the state now.
      * @param commitPosition of this node's log.
+     * @param entries that the service has applied. A replay runs up to a whole term ahead of the
+     *     service, so its position stays the same while a slow service catches up.
      * @return whether the election has stood still for longer than the limit.
      */
-    boolean isStuck(final long nowNs, final String electionState, final long commitPosition) {
-        final boolean standsStill = standsStill(nowNs, electionState, commitPosition);
+    boolean isStuck(
+            final long nowNs,
+            final String electionState,
+            final long commitPosition,
+            final long entries) {
+        final boolean standsStill = standsStill(nowNs, electionState, commitPosition + entries);
         return joinsInVain(nowNs, electionState, commitPosition) || standsStill;
     }
 
@@ -80,13 +86,12 @@ final class ElectionWatch {
         return nowNs - joiningSinceNs > JOIN_LIMITS * limitNs;
     }
 
-    private boolean standsStill(
-            final long nowNs, final String electionState, final long commitPosition) {
+    private boolean standsStill(final long nowNs, final String electionState, final long progress) {
         if (!WITHOUT_DEADLINE.contains(electionState)
                 || !electionState.equals(state)
-                || commitPosition != position) {
+                || progress != lastProgress) {
             state = electionState;
-            position = commitPosition;
+            lastProgress = progress;
             sinceNs = nowNs;
             return false;
         }

@@ -45,7 +45,8 @@ final class ElectionWatchdog implements AutoCloseable {
                     // Only an election is timed: what the process has used is dear to ask for.
                     nowNs = clock.advance(System.nanoTime(), processorNs());
                 }
-                if (watch.isStuck(nowNs, status.electionState(), status.commitPosition())) {
+                if (watch.isStuck(
+                        nowNs, status.electionState(), status.commitPosition(), status.entries())) {
                     ctx.log()
                             .accept(
                                     "the election stands still in "
