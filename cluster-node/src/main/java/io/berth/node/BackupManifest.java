@@ -19,9 +19,22 @@ import java.nio.file.Path;
  * @param cellEpoch highest cell epoch that was known by then.
  * @param bytes of all its other files.
  * @param takenAt the time of the state in it.
+ * @param missingCode how many files of code the node lacked, and so the backup lacks.
  */
-public record BackupManifest(String cluster, int node, int cellEpoch, long bytes, String takenAt) {
+public record BackupManifest(
+        String cluster, int node, int cellEpoch, long bytes, String takenAt, int missingCode) {
     static final String FILE = "backup.properties";
+    private static final String MISSING_CODE = "code.missing";
+
+    /** The manifest of a backup that has all its code. */
+    public BackupManifest(
+            final String cluster,
+            final int node,
+            final int cellEpoch,
+            final long bytes,
+            final String takenAt) {
+        this(cluster, node, cellEpoch, bytes, takenAt, 0);
+    }
 
     /** Checks the state in a directory that has all the rest, and makes it a backup. */
     public void write(final Path directory) throws IOException {
@@ -43,7 +56,8 @@ public record BackupManifest(String cluster, int node, int cellEpoch, long bytes
                 .with("node", node)
                 .with("cell.epoch", cellEpoch)
                 .with("bytes", bytes)
-                .with("taken.at", takenAt);
+                .with("taken.at", takenAt)
+                .with(MISSING_CODE, missingCode);
     }
 
     /** Reads that of the backup in a directory. */
@@ -54,7 +68,10 @@ public record BackupManifest(String cluster, int node, int cellEpoch, long bytes
                 (int) number(fields, "node", directory),
                 (int) number(fields, "cell.epoch", directory),
                 number(fields, "bytes", directory),
-                fields.text("taken.at"));
+                fields.text("taken.at"),
+                fields.text(MISSING_CODE).isEmpty()
+                        ? 0
+                        : (int) number(fields, MISSING_CODE, directory));
     }
 
     /** Whether a directory has a manifest, be it damaged or not. */

@@ -162,6 +162,7 @@ final class CodeKeeper implements AutoCloseable {
                             "files of code fetched from other nodes: "
                                     + (tried.size() - failures.size()));
         }
+        MissingCode.record(ctx.configuration().nodeDir(), failures.size());
         return failures.isEmpty()
                 ? ""
                 : "files of code that this node and its backups lack: "

@@ -129,7 +129,13 @@ final class SnapshotBackup {
         target.put(RECORDING_LOG, out -> out.write(terms));
         final long bytes = bytes() + catalog.size() + terms.length + writeCode(target);
         final BackupManifest manifest =
-                new BackupManifest(cell, node, EpochFiles.used(nodeDir), bytes, time().toString());
+                new BackupManifest(
+                        cell,
+                        node,
+                        EpochFiles.used(nodeDir),
+                        bytes,
+                        time().toString(),
+                        MissingCode.count(nodeDir));
         target.put(BackupManifest.FILE, out -> out.write(manifest.toBytes()));
     }
 

@@ -350,6 +350,21 @@ class RecoveryTest {
         }
     }
 
+    @Test
+    void shouldNoteInABackupThatTheNodeLackedCode() throws IOException {
+        recover();
+        for (final int missing : new int[] {2, 0}) {
+            MissingCode.record(nodeDir, missing);
+            final Path backup = dir.resolve("backup-" + missing);
+            try (BackupDirectory target = new BackupDirectory(backup)) {
+                new SnapshotBackup(nodeDir).writeTo(target, "cluster", 0);
+                target.complete();
+            }
+
+            assertEquals(missing, BackupManifest.read(backup).missingCode());
+        }
+    }
+
     private void recover() throws IOException {
         Recovery.run(nodeDir, false, notes::add);
     }

@@ -2,6 +2,7 @@ package io.berth.ops.cluster;
 
 import io.berth.node.BackupManifest;
 import io.berth.node.EpochFiles;
+import io.berth.node.MissingCode;
 import io.berth.node.NodeRepair;
 import io.berth.node.disk.Recovery;
 import io.berth.ops.CheckFailed;
@@ -62,7 +63,8 @@ public final class ClusterBackup {
         final int damaged = backup.verify(lines);
         if (damaged > 0) {
             throw new CheckFailed(
-                    "the state in the backup is whole, but files of code are damaged: " + damaged);
+                    "the state in the backup is whole, but files of code are damaged or missing: "
+                            + damaged);
         }
         lines.accept(
                 "the backup in %s is whole; it holds the state of %s"
@@ -170,7 +172,12 @@ public final class ClusterBackup {
         }
         final BackupManifest manifest =
                 new BackupManifest(
-                        cell, node, epoch, NodeFiles.copy(data, target), Instant.now().toString());
+                        cell,
+                        node,
+                        epoch,
+                        NodeFiles.copy(data, target),
+                        Instant.now().toString(),
+                        MissingCode.count(data));
         manifest.write(target);
         return manifest;
     }

@@ -40,9 +40,13 @@ public final class ClusterRestore {
         try {
             final int epoch = backup.epochAfter(ClusterBackup.highestEpoch(cluster));
             for (final LocalProcess node : cluster.nodes()) {
+                final boolean hadState = NodeFiles.areIn(NodeFiles.data(node));
                 backup.putInto(NodeFiles.data(node), epoch);
                 lines.accept(
-                        "state of " + node.name() + " replaced, the former one kept beside it");
+                        "state of "
+                                + node.name()
+                                + " replaced"
+                                + (hadState ? ", the former one kept beside it" : ""));
             }
             return epoch;
         } catch (final IOException ex) {

@@ -46,7 +46,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
      * Checks all files. A node can start without some code, so that is left to the caller to judge.
      *
      * @param lines takes a line for each damaged file of code, and one if there are no checksums.
-     * @return how many files of code are damaged.
+     * @return how many files of code are damaged or missing.
      * @throws CheckFailed if the state is damaged.
      */
     int verify(final Consumer<String> lines) {
@@ -62,7 +62,12 @@ record StoredBackup(Path directory, BackupManifest manifest) {
                                     "warning: "
                                             + file
                                             + " is damaged: copy it from another backup, or deploy that function again"));
-            return damaged.size();
+            if (manifest.missingCode() > 0) {
+                lines.accept(
+                        "warning: the node lacked %d files of code when it wrote this backup: deploy the functions that fail to start again"
+                                .formatted(manifest.missingCode()));
+            }
+            return damaged.size() + manifest.missingCode();
         } catch (final DamageException damage) {
             throw new CheckFailed(damage.getMessage() + "; use another backup", damage);
         } catch (final IOException ex) {
