@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 /** The settings of function URLs. */
 final class UrlConfigRoutes {
     private static final String PATH = "/2021-10-31/functions/{name}/url";
-    private static final String URL = "Url";
-    private static final String ID = "Id";
+    static final String URL = "Url";
+    static final String ID = "Id";
     private static final String MODE = "InvokeMode";
     private static final String CORS = "Cors";
-    private static final String MODIFIED = "LastModifiedTime";
+    static final String MODIFIED = "LastModifiedTime";
 
     private final Catalog catalog;
 
@@ -42,9 +42,7 @@ final class UrlConfigRoutes {
 
     private Response create(final Request request) {
         final FunctionName name = nameOf(request);
-        final ObjectNode url = settings(Input.of(request).require("AuthType"));
-        url.put(ID, UUID.randomUUID().toString().replace("-", ""))
-                .set("CreationTime", url.get(MODIFIED));
+        final ObjectNode url = withNewId(settings(Input.of(request).require("AuthType")));
         catalog.change(
                 name,
                 function -> {
@@ -57,6 +55,11 @@ final class UrlConfigRoutes {
                     return Catalog.Change.NOTES;
                 });
         return Response.json(201, show(request, name, url).without(MODIFIED));
+    }
+
+    static ObjectNode withNewId(final ObjectNode url) {
+        return url.put(ID, UUID.randomUUID().toString().replace("-", ""))
+                .set("CreationTime", url.get(MODIFIED));
     }
 
     private Response update(final Request request) {

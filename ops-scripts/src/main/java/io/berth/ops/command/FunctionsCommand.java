@@ -38,6 +38,7 @@ import picocli.CommandLine.Option;
     FunctionsCommand.ListCommand.class,
     FunctionsCommand.DescribeCommand.class,
     FunctionsCommand.DeleteCommand.class,
+    FunctionUrlCommand.class,
     VersionCommands.PublishCommand.class,
     VersionCommands.ListCommand.class,
     VersionCommands.AliasCommand.class,

@@ -79,6 +79,12 @@ public final class RunCommand extends ReportingCommand {
             description = "Account that owns it (default: ${DEFAULT-VALUE}).")
     private String tenant;
 
+    @Option(
+            names = "--url",
+            description =
+                    "Print the function's URL instead of invoking it. A public URL is created if there is none.")
+    private boolean url;
+
     @Mixin private CodeOptions process;
 
     @Mixin private FunctionSettingsOptions settings;
@@ -92,6 +98,9 @@ public final class RunCommand extends ReportingCommand {
     protected void execute() {
         settings.check();
         Checks.onePayload(argument, payload, payloadFile);
+        Checks.check(
+                !url || argument == null && payload == null && payloadFile == null,
+                "--url does not invoke the function, so it takes no payload");
         Checks.check(
                 Files.exists(code),
                 code
@@ -163,6 +172,12 @@ public final class RunCommand extends ReportingCommand {
                 settings.checkLevel(cell);
                 wanted = change.store(cell, connection);
                 new FunctionUpdate(cell, settings, aside).create(wanted);
+                if (url) {
+                    writeJson(
+                            new FunctionUrls(connection, cell.versions(tenant, name), null)
+                                    .ensure(cell, null, null, output));
+                    return;
+                }
             }
         }
         call(bytes, START_LIMIT.plusNanos(wanted.timeoutNs()));

@@ -1,0 +1,69 @@
+package io.berth.front.control;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.client.FunctionVersions;
+import io.berth.code.CodeClient;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.Caller;
+import io.berth.front.http.Json;
+import io.berth.front.url.FunctionUrl;
+import java.time.Instant;
+
+/**
+ * The URL of a function or alias, for the command line, which reads and edits it without a front
+ * end. An edit takes effect when the result of {@link #store} is set as the function's document.
+ */
+public final class StoredUrl {
+    private final Documents documents;
+    private final StoredFunction function;
+
+    /**
+     * @param alias null for the function itself.
+     */
+    public StoredUrl(final CodeClient nodes, final FunctionVersions read, final String alias) {
+        documents = new Documents(nodes);
+        function =
+                StoredFunction.of(
+                        new FunctionName(read.tenant(), Caller.DEFAULT_REGION, read.name(), alias),
+                        read,
+                        documents.notes(read));
+    }
+
+    public boolean exists() {
+        return function.note(UrlConfigRoutes.URL).isObject();
+    }
+
+    /** Returns whether the URL can be called without an access key. */
+    public boolean isPublic() {
+        return "NONE".equals(function.note(UrlConfigRoutes.URL).path("AuthType").asText());
+    }
+
+    /** Returns the part of the URL that follows the address of a front end. */
+    public String path() {
+        final String id = function.note(UrlConfigRoutes.URL).path(UrlConfigRoutes.ID).asText();
+        return new FunctionUrl(function.name(), id).path() + '/';
+    }
+
+    /** Sets the auth type, and creates the URL if there is none. Its other settings are kept. */
+    public void set(final boolean isPublic) {
+        final ObjectNode settings =
+                Json.object()
+                        .put(UrlConfigRoutes.MODIFIED, Instant.now().toString())
+                        .put("AuthType", isPublic ? "NONE" : "AWS_IAM");
+        if (function.note(UrlConfigRoutes.URL) instanceof ObjectNode url) {
+            url.setAll(settings);
+        } else {
+            function.edit().set(UrlConfigRoutes.URL, UrlConfigRoutes.withNewId(settings));
+        }
+    }
+
+    public void delete() {
+        function.edit().remove(UrlConfigRoutes.URL);
+    }
+
+    /** Stores the edits on the nodes, and returns the function with its new document. */
+    public FunctionVersions store() {
+        return function.versions()
+                .withDocument(documents.store(function.name().tenant(), function.notes()));
+    }
+}

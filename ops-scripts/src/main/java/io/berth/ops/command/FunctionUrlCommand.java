@@ -1,0 +1,78 @@
+package io.berth.ops.command;
+
+import io.berth.client.FunctionVersions;
+import io.berth.ops.cell.AdminSession;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code berth functions url}. */
+@Command(
+        name = "url",
+        description = {
+            "Prints the HTTP URL of a function, or of NAME:ALIAS, and creates it if there is none.",
+            "A new URL is public unless you give --auth iam. Only the URL goes to standard output."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  curl \"$(berth functions url hello)\"",
+            "  berth functions url hello:live --auth iam"
+        })
+final class FunctionUrlCommand extends CellCommand implements ChangesCell {
+    @Mixin private FunctionOptions function;
+
+    @Option(
+            names = {"--auth", "--auth-type"},
+            paramLabel = "TYPE",
+            description =
+                    "none: anyone who has the URL can call it. iam: requests must be signed with an access key of the tenant.")
+    private String auth;
+
+    @Option(
+            names = "--delete",
+            description = "Delete the URL. A URL that is created later has a different address.")
+    private boolean delete;
+
+    @Option(
+            names = "--endpoint-url",
+            paramLabel = "URL",
+            description =
+                    "Address of the front end to print in the URL (default: that of the local cluster).")
+    private String endpoint;
+
+    @Override
+    void check() {
+        Checks.check(
+                auth == null || auth.toLowerCase(Locale.ROOT).matches("none|(aws[_-])?iam"),
+                "--auth must be none or iam");
+        Checks.check(auth == null || !delete, "give --auth or --delete, not both");
+        Checks.check(
+                endpoint == null || endpoint.strip().matches("https?://\\S+"),
+                "--endpoint-url must start with http:// or https://");
+    }
+
+    @Override
+    Map<String, ?> ask(final AdminSession cell) {
+        cell.checkBookings("a function URL");
+        final FunctionVersions owner = cell.ownerOf(function.tenant(), function.name());
+        final String alias = owner == null ? null : owner.findQualified(function.name()).name();
+        final FunctionUrls urls =
+                new FunctionUrls(
+                        connection,
+                        owner == null ? cell.versions(function.tenant(), function.name()) : owner,
+                        endpoint);
+        if (!delete) {
+            return urls.ensure(
+                    cell, alias, auth == null ? null : "none".equalsIgnoreCase(auth), output);
+        }
+        final boolean existed = urls.delete(cell, alias);
+        out.println(
+                (existed ? "deleted the URL of " : "there is no URL for ")
+                        + function.tenant()
+                        + '/'
+                        + function.name());
+        return Map.of("deleted", existed);
+    }
+}

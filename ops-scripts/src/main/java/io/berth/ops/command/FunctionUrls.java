@@ -1,0 +1,118 @@
+package io.berth.ops.command;
+
+import io.berth.client.FunctionVersions;
+import io.berth.front.control.StoredUrl;
+import io.berth.front.http.LambdaError;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.Output;
+import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cluster.LocalCluster;
+import io.berth.wire.Qualifier;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Reads, creates and deletes the URLs of one function and of its aliases. */
+final class FunctionUrls {
+    private final ConnectOptions connection;
+    private final FunctionVersions read;
+    private final String frontEnd;
+
+    /**
+     * @param endpoint the address of a front end; null selects that of the local cluster, if any.
+     */
+    FunctionUrls(
+            final ConnectOptions connection, final FunctionVersions read, final String endpoint) {
+        this.connection = connection;
+        this.read = read;
+        final LocalCluster local = connection.localCluster();
+        if (endpoint != null) {
+            frontEnd = endpoint.strip().replaceFirst("/+$", "");
+        } else {
+            frontEnd =
+                    local == null || local.frontEnds().processes().isEmpty()
+                            ? ""
+                            : local.frontEnds().url(0);
+        }
+    }
+
+    /** Returns null if the function (alias null) or the alias has no URL. */
+    String describe(final String alias) {
+        final StoredUrl url = find(alias);
+        return url.exists()
+                ? frontEnd + url.path() + (url.isPublic() ? " (public)" : " (needs an access key)")
+                : null;
+    }
+
+    /**
+     * Creates the URL if there is none, prints it, and reports who can call it.
+     *
+     * @param isPublic null keeps the auth type of an existing URL, and makes a new one public.
+     */
+    Map<String, Object> ensure(
+            final AdminSession cell,
+            final String alias,
+            final Boolean isPublic,
+            final Output output) {
+        Checks.check(
+                read.name().matches("[\\w.-]+"),
+                "a function with a URL needs a name of letters, digits, '.', '-' and '_'");
+        final StoredUrl url = find(alias);
+        if (!url.exists() || isPublic != null && isPublic != url.isPublic()) {
+            url.set(isPublic == null || isPublic);
+            save(cell, "set the URL", url);
+        }
+        output.out().println(frontEnd + url.path());
+        output.tell(
+                url.isPublic()
+                        ? "This URL is public: anyone who has it and can reach a front end can invoke the function. 'berth functions url --auth iam' restricts it."
+                        : "Requests to this URL must be signed with an access key of tenant "
+                                + read.tenant()
+                                + ".");
+        if (frontEnd.isEmpty()) {
+            output.tell(
+                    "This is only the URL's path: put the address of a front end before it, or give 'berth functions url' --endpoint-url.");
+        }
+        final Map<String, Object> report = new LinkedHashMap<>();
+        report.put("url", frontEnd.isEmpty() ? null : frontEnd + url.path());
+        report.put("path", url.path());
+        report.put("authType", url.isPublic() ? "NONE" : "AWS_IAM");
+        return report;
+    }
+
+    /** Returns false if there was no URL. */
+    boolean delete(final AdminSession cell, final String alias) {
+        final StoredUrl url = find(alias);
+        if (!url.exists()) {
+            return false;
+        }
+        url.delete();
+        save(cell, "delete the URL", url);
+        return true;
+    }
+
+    private StoredUrl find(final String alias) {
+        Checks.check(
+                alias == null || Qualifier.isAlias(alias),
+                "a published version cannot have a URL: point an alias at it with 'berth functions alias'");
+        return onNodes("read the URL", () -> new StoredUrl(connection.code(), read, alias));
+    }
+
+    private static void save(final AdminSession cell, final String what, final StoredUrl url) {
+        final FunctionVersions edited = onNodes(what, url::store);
+        cell.changeVersions(what, versions -> versions.setDocument(edited));
+    }
+
+    private static <T> T onNodes(final String what, final Supplier<T> access) {
+        try {
+            return access.get();
+        } catch (final LambdaError ex) {
+            throw new CheckFailed(
+                    "cannot "
+                            + what
+                            + ": "
+                            + ex.getMessage().replaceFirst("^The front end [^:]*: ", ""),
+                    ex);
+        }
+    }
+}
