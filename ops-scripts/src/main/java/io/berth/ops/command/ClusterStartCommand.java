@@ -62,6 +62,7 @@ public final class ClusterStartCommand extends ReportingCommand {
     @Option(
             names = "--worker-memory",
             paramLabel = "MB",
+            converter = MegabytesConverter.class,
             description =
                     "Memory that each worker offers to sandboxes, in MB (default: "
                             + DEFAULT_MEMORY_MB

@@ -36,6 +36,7 @@ final class FunctionSettingsOptions extends SettingOptions {
     @Option(
             names = "--memory",
             paramLabel = "MB",
+            converter = MegabytesConverter.class,
             description = "Memory of a sandbox in MB (new functions: 128).")
     private Integer memoryMb;
 

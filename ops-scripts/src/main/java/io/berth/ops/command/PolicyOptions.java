@@ -75,6 +75,7 @@ public final class PolicyOptions extends SettingOptions {
     @Option(
             names = "--quantum",
             paramLabel = "MB",
+            converter = MegabytesConverter.OfLong.class,
             description =
                     "What a tenant of weight 1 may take of freed memory in a round, 1 to 1048576.")
     private Long quantum;

@@ -12,6 +12,7 @@ final class StorageOptions extends SettingOptions {
     @Option(
             names = "--snapshot-log",
             paramLabel = "MB",
+            converter = MegabytesConverter.OfLong.class,
             description =
                     "A snapshot is taken when the log has grown by so much since the last one, 1"
                             + " to 1048576.")
@@ -28,6 +29,7 @@ final class StorageOptions extends SettingOptions {
     @Option(
             names = "--keep-log",
             paramLabel = "MB",
+            converter = MegabytesConverter.OfLong.class,
             description =
                     "Log that nodes keep while the disk has room, for a node that was down; 0 to"
                             + " 1048576.")

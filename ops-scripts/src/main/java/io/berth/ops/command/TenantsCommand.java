@@ -92,6 +92,7 @@ public final class TenantsCommand {
         @Option(
                 names = "--memory-quota",
                 paramLabel = "MB",
+                converter = MegabytesConverter.OfLong.class,
                 description =
                         "Most memory of all its sandboxes together; 0 removes the quota (new tenants: none).")
         private Long memoryQuotaMb;
@@ -99,6 +100,7 @@ public final class TenantsCommand {
         @Option(
                 names = "--code-quota",
                 paramLabel = "MB",
+                converter = MegabytesConverter.OfLong.class,
                 description =
                         "Most code that the nodes store for it; 0 removes the quota (new tenants: none).")
         private Long codeQuotaMb;

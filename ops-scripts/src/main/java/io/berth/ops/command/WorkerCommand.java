@@ -55,6 +55,7 @@ public final class WorkerCommand {
         @Option(
                 names = "--memory",
                 paramLabel = "MB",
+                converter = MegabytesConverter.class,
                 description = "What it offers to sandboxes (default: 4096).")
         private Integer memoryMb;
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
+import io.berth.ops.command.MegabytesConverter;
 import io.berth.ops.command.PolicyOptions;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.JsonReport;
@@ -104,7 +105,8 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
 
     @Option(
             names = "--memory-mb",
-            paramLabel = "M",
+            paramLabel = "MB",
+            converter = MegabytesConverter.class,
             defaultValue = "32768",
             description = "Memory of each worker in MB (default: ${DEFAULT-VALUE}).")
     private int memoryMb;
