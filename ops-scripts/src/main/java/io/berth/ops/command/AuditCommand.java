@@ -62,6 +62,11 @@ public final class AuditCommand extends ReportingCommand {
     @Mixin private ConnectOptions connection;
 
     @Override
+    protected boolean jsonReplacesText() {
+        return true;
+    }
+
+    @Override
     protected void execute() {
         if (tenant != null) {
             Names.check("--tenant", tenant);

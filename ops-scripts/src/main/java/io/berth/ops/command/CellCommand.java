@@ -10,6 +10,11 @@ abstract class CellCommand extends ReportingCommand {
     @Mixin ConnectOptions connection;
 
     @Override
+    protected boolean jsonReplacesText() {
+        return true;
+    }
+
+    @Override
     protected final void execute() {
         check();
         try {

@@ -65,6 +65,11 @@ public final class DoctorCommand extends ReportingCommand {
     private Path directory;
 
     @Override
+    protected boolean jsonReplacesText() {
+        return true;
+    }
+
+    @Override
     protected void execute() {
         final DoctorReport report = config != null && isOfWorker() ? ofWorker() : ofHost();
         out.println("machine: " + Machine.describe());

@@ -77,6 +77,11 @@ public final class LogsCommand extends ReportingCommand {
     private LogPrinter printer;
 
     @Override
+    protected boolean jsonReplacesText() {
+        return !follow;
+    }
+
+    @Override
     protected void execute() {
         final LogQuery query = query();
         final String ingress = connection.ingress();

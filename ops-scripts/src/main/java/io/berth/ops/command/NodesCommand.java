@@ -9,6 +9,11 @@ abstract class NodesCommand extends ReportingCommand {
     @Mixin private ConnectOptions connection;
 
     @Override
+    protected boolean jsonReplacesText() {
+        return true;
+    }
+
+    @Override
     protected final void execute() {
         if (this instanceof ChangesCell) {
             nameCell(connection.name());

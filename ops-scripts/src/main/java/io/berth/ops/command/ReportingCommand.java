@@ -1,30 +1,59 @@
 package io.berth.ops.command;
 
+import io.berth.ops.Output;
 import io.berth.ops.output.JsonReport;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** A command that says what it found: to people, with {@code --json} also to programs. */
+/** A command that reports its result as text, and with {@code --json} as JSON. */
 public abstract class ReportingCommand extends WritingCommand {
     @Option(
             names = "--json",
             paramLabel = "FILE",
+            arity = "0..1",
+            fallbackValue = "-",
+            order = 2,
             description =
-                    "Also write what is reported to FILE, as JSON with units in its key names.")
+                    "Print only JSON on standard output. With a FILE other than -, write the JSON there and print the usual text.")
     private Path json;
 
-    /** Says early, before long work, that the file cannot be written. */
+    /** Standard output if the JSON goes there, otherwise null. */
+    private PrintStream jsonOut;
+
     @Override
     public final void run() {
-        JsonReport.checkWritable(json);
+        if (Path.of("-").equals(json)) {
+            jsonOut = out;
+            final PrintStream err = output.err();
+            final OutputStream nowhere = OutputStream.nullOutputStream();
+            writeTo(new Output(jsonReplacesText() ? new PrintStream(nowhere) : err, err));
+        } else {
+            // Fail before long work, not after it.
+            JsonReport.checkWritable(json);
+        }
         execute();
     }
 
-    /** Does the work, and says what came of it. */
+    /** Does the work and reports the result. */
     protected abstract void execute();
 
-    /** Writes the report, or a list of them, if it was asked for. */
+    /**
+     * Whether the text is dropped when JSON takes standard output. Otherwise the text, which may
+     * show progress, moves to standard error.
+     */
+    protected boolean jsonReplacesText() {
+        return false;
+    }
+
+    /** Writes the report, or a list of reports, if {@code --json} was given. */
     protected final void writeJson(final Object report) {
-        JsonReport.write(json, report);
+        if (jsonOut == null) {
+            JsonReport.write(json, report);
+        } else {
+            jsonOut.writeBytes(JsonReport.bytes(report));
+            Checks.resultWritten(jsonOut);
+        }
     }
 }

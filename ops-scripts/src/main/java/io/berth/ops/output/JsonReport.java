@@ -1,10 +1,15 @@
 package io.berth.ops.output;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.berth.ops.UserError;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +22,36 @@ public final class JsonReport {
     /** Made when the first report is written: it takes as long as many a command does. */
     private static final class Mapper {
         private static final ObjectMapper INSTANCE =
-                new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+                new ObjectMapper()
+                        .enable(SerializationFeature.INDENT_OUTPUT)
+                        .registerModule(
+                                new SimpleModule()
+                                        .addSerializer(Double.class, new WholeNumbers())
+                                        .addSerializer(double.class, new WholeNumbers()));
+    }
+
+    /** Writes 30000.0 as 30000, in the range where a double holds every integer. */
+    private static final class WholeNumbers extends JsonSerializer<Double> {
+        @Override
+        public void serialize(
+                final Double value, final JsonGenerator json, final SerializerProvider unused)
+                throws IOException {
+            if (value == Math.rint(value) && Math.abs(value) < 1L << 53) {
+                json.writeNumber(value.longValue());
+            } else {
+                json.writeNumber(value);
+            }
+        }
+    }
+
+    /** Returns a report as UTF-8, with a line break at its end. */
+    public static byte[] bytes(final Object report) {
+        try {
+            return (Mapper.INSTANCE.writeValueAsString(report) + System.lineSeparator())
+                    .getBytes(StandardCharsets.UTF_8);
+        } catch (final JsonProcessingException ex) {
+            throw new IllegalArgumentException("not a report: " + ex.getOriginalMessage(), ex);
+        }
     }
 
     /**
@@ -31,11 +65,8 @@ public final class JsonReport {
         final Path target = file.toAbsolutePath();
         final Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
-            Files.writeString(
-                    part, Mapper.INSTANCE.writeValueAsString(report) + System.lineSeparator());
+            Files.write(part, bytes(report));
             move(part, target);
-        } catch (final JsonProcessingException ex) {
-            throw new IllegalArgumentException("not a report: " + ex.getOriginalMessage(), ex);
         } catch (final IOException ex) {
             throw new UserError("cannot write " + file + ": " + Errors.reason(ex), ex);
         }

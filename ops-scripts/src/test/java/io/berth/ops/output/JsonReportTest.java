@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.ops.UserError;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,5 +47,15 @@ class JsonReportTest {
         final UserError error =
                 assertThrows(UserError.class, () -> JsonReport.checkWritable(Path.of("/dev/null")));
         assertEquals("cannot write /dev/null: it is no regular file", error.getMessage());
+    }
+
+    @Test
+    void shouldWriteWholeNumbersWithoutAFraction() {
+        assertEquals(
+                "[ 30000, 0.5, 1.0E300, \"NaN\" ]",
+                new String(
+                                JsonReport.bytes(List.of(30000.0, 0.5, 1e300, Double.NaN)),
+                                StandardCharsets.UTF_8)
+                        .strip());
     }
 }
