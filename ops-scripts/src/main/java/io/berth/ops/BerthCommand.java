@@ -5,6 +5,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
 import io.berth.ops.command.AuditCommand;
 import io.berth.ops.command.ClusterCommand;
+import io.berth.ops.command.CompletionCommand;
 import io.berth.ops.command.DoctorCommand;
 import io.berth.ops.command.DurationConverter;
 import io.berth.ops.command.ExplainCommand;
@@ -28,12 +29,11 @@ import io.berth.transport.DriverStartException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -44,14 +44,9 @@ import picocli.CommandLine.ParameterException;
         name = "berth",
         addMethodSubcommands = false,
         versionProvider = BerthCommand.Version.class,
-        description = "A stateful load balancer for function fleets: run it, use it, measure it.",
-        footerHeading = "%nTo begin with:%n",
-        footer = {
-            "  berth demo                      everything at once, in about a minute",
-            "  berth run hello.py              a function of yours, deployed and called",
-            "  berth cluster start             a cluster of real processes on this machine",
-            "  berth help cluster start        what a command does and takes"
-        })
+        description =
+                "Runs AWS Lambda functions on your own servers, behind a replicated load balancer.",
+        footer = "%nRun 'berth COMMAND --help' for a command's options and examples.")
 @Subcommands({
     RunCommand.class,
     ClusterCommand.class,
@@ -71,41 +66,12 @@ import picocli.CommandLine.ParameterException;
     WorkerCommand.class,
     FrontEndCommand.class,
     DoctorCommand.class,
-    HelpCommand.class
+    HelpCommand.class,
+    CompletionCommand.class
 })
 public final class BerthCommand {
     /** Every command in the order of the help, also those that may not be there. */
-    static final List<String> ORDER =
-            List.of(
-                    "demo",
-                    "run",
-                    "cluster",
-                    "functions",
-                    "tenants",
-                    "workers",
-                    "zones",
-                    "policy",
-                    "keys",
-                    "invocations",
-                    "invoke",
-                    "logs",
-                    "audit",
-                    "explain",
-                    "top",
-                    "node",
-                    "worker",
-                    "front-end",
-                    "soak",
-                    "replay",
-                    "failover",
-                    "drill",
-                    "history",
-                    "simulate",
-                    "simulate-faults",
-                    "bench",
-                    "doctor",
-                    "explore",
-                    "help");
+    static final List<String> ORDER = HelpPage.commands();
 
     private static final int FAILED = 1;
     private static final int WRONG_USE = 2;
@@ -127,7 +93,7 @@ public final class BerthCommand {
             return WRONG_USE;
         } catch (final OutOfMemoryError ex) {
             err.printf(
-                    "berth: this takes more than the %d MB of memory that a command has; BERTH_JAVA_OPTS=-Xmx4g gives it 4 GB%n",
+                    "berth: the command ran out of its %d MB of memory; BERTH_JAVA_OPTS=-Xmx4g gives it 4 GB%n",
                     Runtime.getRuntime().maxMemory() >> 20);
             return FAILED;
         } finally {
@@ -147,29 +113,32 @@ public final class BerthCommand {
         final CommandLine commandLine =
                 new CommandTree(new CommandFactory(new Output(out, err)), args)
                         .of(BerthCommand.class);
-        if (!commandLine.getSubcommands().containsKey("demo")) {
-            final UsageMessageSpec usage = commandLine.getCommandSpec().usageMessage();
-            usage.footer(
-                    Arrays.stream(usage.footer())
-                            .filter(line -> !line.startsWith("  berth demo"))
-                            .toArray(String[]::new));
-        }
         return commandLine
                 .registerConverter(Duration.class, new DurationConverter())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
+                .setHelpFactory(HelpPage::new)
                 .setUsageHelpWidth(110)
                 .setUsageHelpAutoWidth(false)
                 .setAbbreviatedOptionsAllowed(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler(BerthCommand::wrongUse)
+                .setParameterExceptionHandler(
+                        (failure, words) -> wrongUse(failure, words, out, err))
                 .setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, err));
     }
 
-    private static int wrongUse(final ParameterException failure, final String[] args) {
+    private static int wrongUse(
+            final ParameterException failure,
+            final String[] args,
+            final PrintStream out,
+            final PrintStream err) {
+        final Optional<String[]> other = UsageErrors.otherReading(failure, args);
+        if (other.isPresent()) {
+            return commandLine(out, err, other.get()).execute(other.get());
+        }
         final CommandLine command = failure.getCommandLine();
-        command.getErr().println("berth: " + Errors.reason(failure));
-        command.getErr().println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
+        err.println("berth: " + UsageErrors.describe(failure));
+        err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return WRONG_USE;
     }
 

@@ -1,5 +1,6 @@
 package io.berth.ops;
 
+import io.berth.ops.command.CompletionCommand;
 import io.berth.ops.command.HelpCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,12 +36,12 @@ final class CommandTree {
         final List<Class<?>> commands = new ArrayList<>(List.of(within.value()));
         final String word = level < words.length ? words[level] : "";
         Class<?> named = find(commands, word);
-        if (type == BerthCommand.class && (named == null || named == HelpCommand.class)) {
+        if (type == BerthCommand.class && needsAll(named)) {
             // Only where they may be meant: looking for them takes time.
             addProofCommands(commands);
             named = find(commands, word);
         }
-        if (named != null && named != HelpCommand.class) {
+        if (!needsAll(named)) {
             command.addSubcommand(of(named, level + 1));
             return command;
         }
@@ -48,6 +49,10 @@ final class CommandTree {
             command.addSubcommand(of(any, words.length));
         }
         return command;
+    }
+
+    private static boolean needsAll(final Class<?> named) {
+        return named == null || named == HelpCommand.class || named == CompletionCommand.class;
     }
 
     private static void addProofCommands(final List<Class<?>> commands) {

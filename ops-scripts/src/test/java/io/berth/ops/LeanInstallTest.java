@@ -2,6 +2,7 @@ package io.berth.ops;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -19,35 +20,40 @@ class LeanInstallTest {
         assertEquals(
                 List.of(
                         "run",
-                        "cluster",
                         "functions",
+                        "invoke",
+                        "logs",
+                        "explain",
+                        "invocations",
+                        "cluster",
+                        "top",
                         "tenants",
                         "workers",
                         "zones",
                         "policy",
                         "keys",
-                        "invocations",
-                        "invoke",
-                        "logs",
                         "audit",
-                        "explain",
-                        "top",
                         "node",
                         "worker",
                         "front-end",
                         "doctor",
-                        "help"),
+                        "help",
+                        "completion"),
                 List.copyOf(
                         BerthCommand.commandLine(System.out, System.err)
                                 .getSubcommands()
                                 .keySet()));
         assertEquals(0, run("--help"));
         assertFalse(out.toString(StandardCharsets.UTF_8).contains("demo"), out::toString);
+        assertFalse(out.toString(StandardCharsets.UTF_8).contains("Test and"), out::toString);
     }
 
     @Test
     void shouldNotKnowWhatIsNotThere() {
         assertEquals(2, run("demo"));
+        assertTrue(
+                err.toString(StandardCharsets.UTF_8).startsWith("berth: 'demo' needs lib/proof"),
+                err::toString);
         assertEquals(
                 "Try 'berth --help'.",
                 err.toString(StandardCharsets.UTF_8).lines().skip(1).findFirst().orElse(""));

@@ -24,12 +24,14 @@ public final class ConnectOptions {
 
     @Option(
             names = "--dir",
+            order = 1,
             paramLabel = "DIR",
             description = "Directory of the local cluster (default: .berth).")
     private Path directory;
 
     @Option(
             names = "--ingress",
+            order = 1,
             paramLabel = "HOST:PORT,…",
             description = {
                 "Where the nodes hear clients, for a cluster that 'berth cluster start' did not make; as 'berth cluster "
@@ -39,12 +41,14 @@ public final class ConnectOptions {
 
     @Option(
             names = "--cell",
+            order = 1,
             paramLabel = "NAME",
             description = "A cell that is named in ~/.config/berth/cells.")
     private String cell;
 
     @Option(
             names = "--key",
+            order = 1,
             paramLabel = "FILE",
             description =
                     "Your private key (default: the variable BERTH_KEY, that of a local cluster, ~/.config/berth/key).")
@@ -52,6 +56,7 @@ public final class ConnectOptions {
 
     @Option(
             names = "--connect-timeout",
+            order = 1,
             paramLabel = "DURATION",
             defaultValue = "10s",
             description = "Give up when no leader answers for so long (default: ${DEFAULT-VALUE}).")

@@ -1,0 +1,162 @@
+package io.berth.ops;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Lays out a command's help: a short synopsis, options by importance, groups and examples. */
+final class HelpPage extends Help {
+    /** The top-level commands. Those that an installation lacks are not shown. */
+    static final String OVERVIEW =
+            """
+            Get started:
+              demo             Replay a cloud's load on a local cluster and kill its leader
+              run              Deploy a file or directory as a function, and invoke it
+
+            Work with functions:
+              functions        Create, update, publish, roll back and delete functions
+              invoke           Invoke a function and print its result
+              logs             Show a function's logs
+              explain          Explain why a call was throttled, queued or cold
+              invocations      List, describe and cancel open invocations
+
+            Operate a cluster:
+              cluster          Start a local cluster; check, back up, restore or resize any cluster
+              top              Show a live view of the cluster
+              tenants          List tenants and set their limits
+              workers          List, drain and forget workers
+              zones            Evacuate and restore a zone
+              policy           Show and change the cluster's policy
+              keys             Create, authorise and revoke keys
+              audit            Show who changed what, and when
+
+            Set up a host:
+              node             Set up this host as a node
+              worker           Set up this host as a worker
+              front-end        Set up a front end (Lambda's HTTP API) and its access keys
+              doctor           Check that this host is ready for a node or a worker
+
+            Get help:
+              help             Show the help of a command
+              completion       Print a completion script for bash or zsh
+
+            Test and measure:
+              bench            Run benchmarks on this machine
+              soak             Run a long load test
+              replay           Replay a cloud trace on a running cluster
+              failover         Measure fail-over under load
+              drill            Run fault-injection tests on real processes
+              history          Check a recorded history against Berth's guarantees
+              simulate         Simulate placement policies on a trace
+              simulate-faults  Simulate whole clusters with random faults
+              explore          Check every state of a small model cluster
+            """;
+
+    /** A command's help shows the lines that start with its name. */
+    static final String EXAMPLES =
+            """
+            berth run hello.py
+            berth run ./service '{"name": "Ada"}' --memory 256MB
+            berth functions create hello --code ./hello --memory 256MB --timeout 10s
+            berth functions update hello --code ./hello
+            berth functions list --json
+            berth functions describe hello
+            berth functions publish hello
+            berth functions alias hello live 1
+            berth functions rollback hello
+            berth invoke hello '{"name": "Ada"}'
+            berth invoke hello:live --payload-file event.json --logs
+            berth logs hello --follow
+            berth explain hello
+            berth invocations list --function hello
+            berth cluster start
+            berth cluster start --nodes 1 --workers 1 --worker-memory 2GB
+            berth cluster status --ingress 10.0.0.1:20110
+            berth cluster backup --to ./backup
+            berth cluster stop --delete
+            berth tenants set shop --concurrency 200 --memory-quota 8GB
+            berth workers drain worker-0 --deadline 5m
+            berth policy set --snapshot-interval 30m
+            berth audit --since 7d --tenant shop
+            berth node init --nodes 10.0.0.1,10.0.0.2,10.0.0.3 --operator PUBLIC_KEY
+            berth worker join w1 --nodes 10.0.0.1,10.0.0.2,10.0.0.3 --memory 16GB
+            berth front-end add-key shop --invoke-only --expires 90d
+            berth doctor --config /etc/berth/node.properties
+            """;
+
+    HelpPage(final CommandSpec command, final ColorScheme colours) {
+        super(command, colours);
+    }
+
+    /** Returns the names in {@link #OVERVIEW}, in order. */
+    static List<String> commands() {
+        return OVERVIEW.lines().filter(line -> line.startsWith(" ")).map(HelpPage::nameIn).toList();
+    }
+
+    @Override
+    public String synopsis(final int headingLength) {
+        final String required =
+                commandSpec().options().stream()
+                        .filter(option -> option.required() && option.group() == null)
+                        .map(option -> option.longestName() + " " + option.paramLabel() + " ")
+                        .collect(Collectors.joining());
+        return abbreviatedSynopsis().replace("[OPTIONS]", required + "[OPTIONS]");
+    }
+
+    /** Required options come first and shared ones last. Others stay as they are declared. */
+    @Override
+    public Comparator<OptionSpec> createDefaultOptionSort() {
+        return Comparator.comparing(
+                        (OptionSpec option) -> option.usageHelp() || option.versionHelp())
+                .thenComparing(option -> !option.required() || option.group() != null)
+                .thenComparing(OptionSpec::order);
+    }
+
+    @Override
+    public String commandListHeading(final Object... params) {
+        return commandSpec().parent() == null || subcommands().isEmpty() ? "" : "\nCommands:\n";
+    }
+
+    @Override
+    public String commandList() {
+        if (commandSpec().parent() != null) {
+            return super.commandList();
+        }
+        final StringBuilder list = new StringBuilder();
+        for (final String group : OVERVIEW.split("\n\n")) {
+            final String installed =
+                    lines(
+                            group.lines()
+                                    .skip(1)
+                                    .filter(line -> subcommands().containsKey(nameIn(line))));
+            if (!installed.isEmpty()) {
+                list.append('\n').append(lines(group.lines().limit(1))).append(installed);
+            }
+        }
+        return list.toString();
+    }
+
+    @Override
+    public String footer(final Object... params) {
+        final String own = super.footer(params);
+        final String name = commandSpec().qualifiedName() + " ";
+        final String examples =
+                lines(
+                        EXAMPLES.lines()
+                                .filter(line -> (line + " ").startsWith(name))
+                                .map(line -> "  " + line));
+        return own.isEmpty() && !examples.isEmpty() ? "\nExamples:\n" + examples : own;
+    }
+
+    private static String lines(final Stream<String> lines) {
+        return lines.map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    private static String nameIn(final String line) {
+        return line.strip().split(" ")[0];
+    }
+}

@@ -1,0 +1,88 @@
+package io.berth.ops;
+
+import io.berth.ops.output.Errors;
+import io.berth.ops.output.PlainText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Handles a command line that does not parse: finds its other meaning, or explains the error. */
+final class UsageErrors {
+    private UsageErrors() {}
+
+    /**
+     * Returns the other reading of an ambiguous command line, if it has one. In {@code describe
+     * --json hello} the last word is the missing name, not a file. In {@code --memory 256 MB} it is
+     * the unit. A command line that parses never gets here, so it keeps its meaning.
+     */
+    static Optional<String[]> otherReading(final ParameterException failure, final String[] args) {
+        final List<String> words = new ArrayList<>(List.of(args));
+        for (int i = 0; i + 1 < args.length; i++) {
+            if (args[i].equals("--json")
+                    && !args[i + 1].matches("-.*|.*\\.json")
+                    && failure instanceof MissingParameterException missing
+                    && missing.getMissing().stream().anyMatch(ArgSpec::isPositional)) {
+                words.add(i + 1, "-");
+                return Optional.of(words.toArray(String[]::new));
+            }
+            final OptionSpec option =
+                    failure.getCommandLine().getCommandSpec().optionsMap().get(args[i]);
+            if (option != null
+                    && option.paramLabel().equals("MB")
+                    && i + 2 < args.length
+                    && args[i + 2].matches("(?i)[MG]i?B")
+                    && failure instanceof UnmatchedArgumentException) {
+                words.set(i + 1, args[i + 1] + words.remove(i + 2));
+                return Optional.of(words.toArray(String[]::new));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns one line that names the mistake and, where possible, what was probably meant. */
+    static String describe(final ParameterException failure) {
+        final CommandLine command = failure.getCommandLine();
+        if (!(failure instanceof UnmatchedArgumentException unmatched)
+                || unmatched.getUnmatched().isEmpty()) {
+            return Errors.reason(failure);
+        }
+        final String word = unmatched.getUnmatched().get(0);
+        if (word.startsWith("-") || command.getSubcommands().isEmpty()) {
+            return Errors.reason(failure);
+        }
+        if (command.getParent() == null
+                && BerthCommand.ORDER.contains(word)
+                && !command.getSubcommands().containsKey(word)) {
+            return "'"
+                    + word
+                    + "' needs lib/proof, which this installation lacks; run it from the archive or from a clone";
+        }
+        return "unknown command '"
+                + PlainText.printable(word)
+                + "'"
+                + advice(command, word, unmatched.getSuggestions());
+    }
+
+    private static String advice(
+            final CommandLine command, final String word, final List<String> similar) {
+        if (word.equals("deploy")) {
+            return "; to deploy code, use 'berth run' or 'berth functions create'";
+        }
+        final List<String> meant = new ArrayList<>();
+        for (final CommandLine group : command.getSubcommands().values()) {
+            if (group.getSubcommands().containsKey(word)) {
+                meant.add(group.getCommandSpec().qualifiedName() + " " + word);
+            }
+        }
+        if (meant.isEmpty() && !similar.isEmpty()) {
+            meant.add(command.getCommandSpec().qualifiedName() + " " + similar.get(0));
+        }
+        return meant.isEmpty() ? "" : "; did you mean '" + String.join("' or '", meant) + "'?";
+    }
+}
