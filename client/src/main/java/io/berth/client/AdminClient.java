@@ -167,7 +167,7 @@ public final class AdminClient implements AutoCloseable {
         checkName("function name", name);
         if (calls < 1 || calls > MAX_PER_SANDBOX) {
             throw new IllegalArgumentException(
-                    "calls in a sandbox must be 1 to " + MAX_PER_SANDBOX + ": " + calls);
+                    "calls per sandbox must be 1 to " + MAX_PER_SANDBOX + ": " + calls);
         }
         if (!knowsBookings()) {
             return UNSUPPORTED;
@@ -351,7 +351,7 @@ public final class AdminClient implements AutoCloseable {
             return UNSUPPORTED;
         }
         final SetMaxPayloadEncoder message = questions.begin(new SetMaxPayloadEncoder());
-        return questions.command("set the longest payload", message.maxPayloadLength(length));
+        return questions.command("set the maximum payload size", message.maxPayloadLength(length));
     }
 
     /** Sets when snapshots are taken and what of the log is kept, on all nodes. */
@@ -479,7 +479,7 @@ public final class AdminClient implements AutoCloseable {
     /** The cell epoch and what speaks against it. */
     public CellEpochInfo cellEpoch() {
         final DescribeCellEpochEncoder message = questions.begin(new DescribeCellEpochEncoder());
-        return questions.info("cell epoch", message, CellEpochReplyDecoder.TEMPLATE_ID);
+        return questions.info("cluster epoch", message, CellEpochReplyDecoder.TEMPLATE_ID);
     }
 
     /**
@@ -496,14 +496,15 @@ public final class AdminClient implements AutoCloseable {
             final int cellEpoch, final Duration settle, final boolean ignoreShown) {
         if (cellEpoch < 1 || cellEpoch > MAX_CELL_EPOCH) {
             throw new IllegalArgumentException(
-                    "cell epoch must be 1 to " + MAX_CELL_EPOCH + ": " + cellEpoch);
+                    "cluster epoch must be 1 to " + MAX_CELL_EPOCH + ": " + cellEpoch);
         }
         final RaiseCellEpochEncoder message = questions.begin(new RaiseCellEpochEncoder());
         message.settleNs(settle.toNanos())
                 .cellEpoch(cellEpoch)
                 .ignoreShown(ignoreShown ? BooleanType.TRUE : BooleanType.FALSE);
         final CellEpochInfo info =
-                questions.info("raise the cell epoch", message, CellEpochReplyDecoder.TEMPLATE_ID);
+                questions.info(
+                        "raise the cluster epoch", message, CellEpochReplyDecoder.TEMPLATE_ID);
         // A repeat finds it raised: the first copy did it.
         return info.cellEpoch() == cellEpoch && questions.wasRepeated() ? info.done() : info;
     }

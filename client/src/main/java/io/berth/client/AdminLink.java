@@ -142,8 +142,8 @@ final class AdminLink implements AutoCloseable {
         }
         if (answer instanceof AdminReply reply && reply.reason() == RejectReason.NOT_ALLOWED) {
             throw new AdminException(
-                    "role or tenants of this key do not allow it: name another with --key or BERTH_KEY,"
-                            + " or have an operator change them with 'berth keys add'",
+                    "the role or tenants of this key do not allow it: pass another key with"
+                            + " --key or BERTH_KEY, or have an operator change them with 'berth keys add'",
                     true);
         }
         return answer;
@@ -192,7 +192,7 @@ final class AdminLink implements AutoCloseable {
 
     private String overdue(final String what, final long timeoutNs) {
         return what
-                + ": no answer within "
+                + ": no response within "
                 + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
                 + " ms, "
                 + cause();
@@ -200,11 +200,11 @@ final class AdminLink implements AutoCloseable {
 
     private String cause() {
         if (link.isConnected()) {
-            return "connected, but not answered";
+            return "although connected";
         }
         if (link.sessionsTaken()) {
-            return "all sessions of the cell are taken, those for operators too: end idle clients,"
-                    + " or raise berth.sessions.max on the nodes";
+            return "all sessions of the cluster are taken, including those for operators: close"
+                    + " idle clients, or raise berth.sessions.max on the nodes";
         }
         return "no leader reached"
                 + (link.lastFailure().isEmpty() ? "" : " (" + oneLine(link.lastFailure()) + ")");

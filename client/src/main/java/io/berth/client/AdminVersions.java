@@ -86,7 +86,8 @@ public final class AdminVersions {
     public AdminReply setAlias(final FunctionVersions read, final String alias, final Route route) {
         if (!Qualifier.isAlias(alias)) {
             throw new IllegalArgumentException(
-                    "an alias is 1 to 128 letters, digits, '-' and '_', and no number: " + alias);
+                    "an alias is 1 to 128 letters, digits, '-' and '_', and not a number: "
+                            + alias);
         }
         return change(read, FunctionAction.SET_ALIAS, alias, route, 0);
     }

@@ -23,7 +23,7 @@ public record DeployOptions(int perSandbox, BookingMode bookings, boolean publis
     public DeployOptions {
         if (perSandbox < 0 || perSandbox > AdminClient.MAX_PER_SANDBOX) {
             throw new IllegalArgumentException(
-                    "calls in a sandbox must be 0 to "
+                    "calls per sandbox must be 0 to "
                             + AdminClient.MAX_PER_SANDBOX
                             + ": "
                             + perSandbox);

@@ -47,7 +47,7 @@ public final class Explanations {
             throw new AdminException("explain: refused, " + reply.reason());
         }
         if (reply.id() < 0 || reply.id() > calls.size()) {
-            throw new AdminException("explain: a part of the answer was lost, ask again");
+            throw new AdminException("explain: part of the response was lost; try again");
         }
         // Those before are of a leader that did not come to its end.
         return List.copyOf(calls.subList(calls.size() - (int) reply.id(), calls.size()));

@@ -51,8 +51,7 @@ public final class InvokeClientContext implements Cloneable {
             throw new IllegalArgumentException("listener must be set");
         }
         if (aeron != null && aeronDirectoryName != null) {
-            throw new IllegalArgumentException(
-                    "either aeron or aeronDirectoryName is set, not both");
+            throw new IllegalArgumentException("set either aeron or aeronDirectoryName, not both");
         }
         if (maxWorkerConnections < 1 || maxWorkerConnections > 1024) {
             throw new IllegalArgumentException(

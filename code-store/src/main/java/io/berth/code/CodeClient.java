@@ -72,7 +72,7 @@ public final class CodeClient implements CodeSource {
     public String put(final String tenant, final byte[] document) throws IOException {
         if (document.length > Manifest.MOST_BYTES) {
             throw new BadCode(
-                    "the settings of a function have at most " + Manifest.MOST_BYTES + " bytes");
+                    "the settings of a function must be at most " + Manifest.MOST_BYTES + " bytes");
         }
         final CodeKey code = new CodeKey(tenant, Sha256.of(document));
         new MajorityUpload(
@@ -156,7 +156,7 @@ public final class CodeClient implements CodeSource {
                 }
             }
             if (failures.values().stream().noneMatch(CodeClient::mayPass) || !pause(attempt)) {
-                throw failure("no node gives " + code, failures);
+                throw failure("no node can provide " + code, failures);
             }
             failures.values().removeIf(CodeClient::mayPass);
         }

@@ -120,7 +120,7 @@ public final class CodeStore {
     public long offer(final CodeKey key, final long length, final CodeQuota quota)
             throws IOException {
         if (length < 0) {
-            throw new IOException("a length starts at 0");
+            throw new IOException("a length must not be negative");
         }
         Archive.checkZipped(length);
         final Stored stored = use(key);
@@ -141,7 +141,7 @@ public final class CodeStore {
             }
             final long length = resume(key, id);
             if (offset < 0 || offset > length - piece.length) {
-                throw new IOException("the piece lies outside its file");
+                throw new IOException("the chunk is outside the file");
             }
             try (FileChannel file = FileChannel.open(partial(id), StandardOpenOption.WRITE)) {
                 Channels.newOutputStream(file.position(offset)).write(piece);
@@ -289,7 +289,8 @@ public final class CodeStore {
     }
 
     private void discard(final Path file) throws IOException {
-        log.accept("warning: " + file + " is damaged and is deleted; other nodes are asked for it");
+        log.accept(
+                "warning: " + file + " is damaged; deleting it and fetching it from other nodes");
         delete(file);
     }
 
@@ -335,7 +336,8 @@ public final class CodeStore {
                         held + coming > mostBytes
                                 ? "its store of %d MiB is full: delete functions or versions and wait 2 minutes, or raise berth.code.max.size"
                                         .formatted(mostBytes >> 20)
-                                : "its disk has no room for code beside the log: free some");
+                                : "its disk has too little space for both code and the Raft log: free disk"
+                                        + " space");
             }
             final Stored stored = unused.next();
             delete(stored.path);
@@ -388,7 +390,8 @@ public final class CodeStore {
     private synchronized long begin(final CodeKey key, final long length) throws IOException {
         if (uploads.size() == MOST_UPLOADS) {
             throw new ControlException(
-                    ControlException.BUSY, "it takes " + MOST_UPLOADS + " uploads at a time");
+                    ControlException.BUSY,
+                    "it accepts at most " + MOST_UPLOADS + " uploads at a time");
         }
         makeRoom(length);
         if (!Files.isDirectory(directory)) {
@@ -409,7 +412,7 @@ public final class CodeStore {
     private synchronized long resume(final CodeKey key, final long id) throws IOException {
         if (!isOpen(key, id)) {
             throw new IOException(
-                    "it was restarted, or the upload stood still for a minute: try again");
+                    "it was restarted, or the upload stalled for a minute: try again");
         }
         final long length = uploads.get(id).length();
         uploads.put(id, new Upload(key, length, clockNs.getAsLong()));
@@ -430,7 +433,8 @@ public final class CodeStore {
     private void commit(final CodeKey key, final Path partial) throws IOException {
         try {
             if (!Sha256.of(partial).equals(key.digest())) {
-                throw new IOException("what has arrived has another digest: did the file change?");
+                throw new IOException(
+                        "the uploaded data has a different digest: did the file change?");
             }
             DurableFiles.sync(partial); // here, so that the lock is not held for long
             synchronized (this) {

@@ -77,7 +77,7 @@ final class MajorityUpload {
             throw CodeClient.failure(
                     stored == 0
                             ? "no node has stored the code"
-                            : "only %d of %d nodes stored the code, and it takes a majority"
+                            : "only %d of %d nodes stored the code, but a majority is required"
                                     .formatted(stored, members),
                     failures);
         }

@@ -73,7 +73,8 @@ public record Manifest(
         for (final Map.Entry<String, String> variable : environment.entrySet()) {
             if (!isVariable(variable.getKey())) {
                 throw new BadCode(
-                        "the name of a variable has letters, digits and _, and no digit first, unlike '"
+                        "a variable name must consist of letters, digits and _ and not start with a"
+                                + " digit: '"
                                 + variable.getKey()
                                 + "'");
             }

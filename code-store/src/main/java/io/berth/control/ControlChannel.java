@@ -147,7 +147,7 @@ public final class ControlChannel {
             http.getResponseCode();
             return http;
         } catch (final UnknownHostException | IllegalArgumentException e) {
-            throw new IOException("no such host is known", e);
+            throw new IOException("unknown host", e);
         }
     }
 
@@ -175,7 +175,9 @@ public final class ControlChannel {
         try (InputStream in = answer.getErrorStream()) {
             final String reason = in == null ? "" : Fields.read(in).text("error");
             return reason.isEmpty()
-                    ? "what answers there is no node (HTTP " + answer.getResponseCode() + ")"
+                    ? "the server at that address is not a Berth node (HTTP "
+                            + answer.getResponseCode()
+                            + ")"
                     : reason;
         }
     }

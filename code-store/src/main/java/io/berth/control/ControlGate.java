@@ -85,7 +85,7 @@ public final class ControlGate {
         }
         final byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES);
         if (!Sha256.of(body).equals(digest)) {
-            throw new IOException("the body was changed on its way, or has more than 1 MiB");
+            throw new IOException("the body was changed in transit, or is larger than 1 MiB");
         }
         return body;
     }

@@ -31,11 +31,11 @@ public final class ControlJson {
         try {
             final T value = JSON.readValue(json, type);
             if (value == null) {
-                throw new IOException("it has sent nothing");
+                throw new IOException("the message is empty");
             }
             return value;
         } catch (final JsonProcessingException ex) {
-            throw new IOException("what was sent can't be read: " + ex.getOriginalMessage(), ex);
+            throw new IOException("the message can't be parsed: " + ex.getOriginalMessage(), ex);
         }
     }
 }

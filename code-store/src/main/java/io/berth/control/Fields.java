@@ -19,13 +19,13 @@ public final class Fields {
     public static Fields read(final InputStream in) throws IOException {
         final byte[] bytes = in.readNBytes(MOST_BYTES + 1);
         if (bytes.length > MOST_BYTES) {
-            throw new IOException("it says more than " + MOST_BYTES + " bytes");
+            throw new IOException("the message is larger than " + MOST_BYTES + " bytes");
         }
         final Fields fields = new Fields();
         try {
             fields.values.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
         } catch (final IllegalArgumentException e) {
-            throw new IOException("what it says can't be read", e);
+            throw new IOException("the message can't be parsed", e);
         }
         return fields;
     }
@@ -65,7 +65,7 @@ public final class Fields {
         try {
             return Long.parseLong(number);
         } catch (final NumberFormatException e) {
-            throw new IOException("a number is missing in what it says", e);
+            throw new IOException("a number is missing from the message", e);
         }
     }
 

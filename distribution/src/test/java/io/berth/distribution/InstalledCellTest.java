@@ -93,7 +93,7 @@ class InstalledCellTest {
                         "berth worker join w1 --nodes %s --address %s --config w1.properties --data w1"
                                 .formatted(ingress, worker));
         start("w1", said);
-        awaitAnswer(worker + "/ready", "503 not ready: the cell has not taken it in");
+        awaitAnswer(worker + "/ready", "503 not ready: it is not registered with the cluster");
         host.type(0, find("berth keys add .*", said) + " --connect-timeout 60s");
         awaitAnswer(worker + "/ready", "200 ready");
     }
@@ -182,7 +182,7 @@ class InstalledCellTest {
         awaitSeries("ALERTS{alertname='BerthProcessDown', instance='" + nodeHttp.get(first) + "'}");
         assertHas(
                 berth(0, refused),
-                "why refused +FUNCTION_DISABLED, function default/off is switched off");
+                "why refused +FUNCTION_DISABLED, function default/off is disabled");
         assertHas(berth(0, "top --interval 500ms"), "WRONG +node " + first + " does not answer");
 
         // Without this one there is no majority: only its script can bring it back.

@@ -169,21 +169,24 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     @Override
     public String whyNotLive() {
-        return cell.calls().isClosed() ? "its client of the cell has ended" : null;
+        return cell.calls().isClosed() ? "its cluster client is closed" : null;
     }
 
     @Override
     public String whyNotReady() {
         return cell.calls().isAnswered()
                 ? null
-                : "the cell does not answer: it is out of reach, has no leader, or does not know this front end's key";
+                : "the cluster does not respond: it is unreachable, has no leader, or does not"
+                        + " know this front end's key";
     }
 
     @Override
     public void collect(final Samples samples) {
         server.collect(samples);
         samples.add(
-                "berth_front_ready", "Whether the cell answers it", whyNotReady() == null ? 1 : 0);
+                "berth_front_ready",
+                "1 if the cluster responds to this front end",
+                whyNotReady() == null ? 1 : 0);
         if (settings.accessKeys() != null) {
             addFault(samples, "access-keys", settings.accessKeys().isFaulty());
         }
@@ -202,7 +205,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private static void addFault(final Samples samples, final String file, final boolean isFaulty) {
         samples.add(
                 "berth_front_file_faulty",
-                "Whether a file that is reloaded has an error",
+                "1 if a reloadable file has an error",
                 isFaulty ? 1 : 0,
                 "file",
                 file);
@@ -215,7 +218,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     @Override
     public void close() {
         if (!server.drain(settings.drainNs())) {
-            log.accept("cancels the calls that have not ended within " + FrontEndSettings.DRAIN);
+            log.accept("cancelling the calls that did not finish within " + FrontEndSettings.DRAIN);
         }
         care.close();
         secondClient.close();

@@ -100,7 +100,7 @@ public record FrontEndSettings(
             throw ProcessProperties.bad(
                     HttpAddress.KEY,
                     properties.text(HttpAddress.KEY),
-                    "an address on loopback, as " + ACCESS_KEYS + " is not set");
+                    "a loopback address, because " + ACCESS_KEYS + " is not set");
         }
         return settings;
     }

@@ -127,7 +127,7 @@ record HostCgroups(Path proc, String systemctl) {
         final List<String> controllers = KernelFiles.words(directory.resolve("cgroup.controllers"));
         if (!controllers.containsAll(NEEDED)) {
             throw new IOException(
-                    "the cgroup " + directory + " lacks the controller memory or pids");
+                    "the cgroup " + directory + " lacks the memory or pids controller");
         }
         return new CgroupV2(directory, controllers.contains("cpu"));
     }

@@ -188,7 +188,9 @@ final class HostGuest implements Guest {
         } catch (final IOException left) {
             PidFile.in(directory).file().toFile().delete();
             parts.warnings()
-                    .accept("parts of a sandbox stay until the worker ends: " + left.getMessage());
+                    .accept(
+                            "could not clean up a sandbox; its remains stay until the worker exits: "
+                                    + left.getMessage());
         } finally {
             if (pipe != null) {
                 pipe.seal();

@@ -94,7 +94,7 @@ final class HostLauncher implements Launcher {
                     : new Protection(
                             "sandbox limits",
                             found + " without fair shares of the CPU",
-                            "delegate the controller cpu as well");
+                            "also delegate the cpu controller");
         } catch (final IOException none) {
             if (workspace == null) {
                 workspace = new Workspace(directory, List.of());

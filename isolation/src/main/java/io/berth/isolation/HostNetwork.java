@@ -40,7 +40,7 @@ record HostNetwork(EventLoop loop) implements Network {
     public Protection protection() {
         return new Protection(
                 "sandbox network",
-                "the host's: functions reach the cell's ports",
+                "the host's network: functions can reach the cluster's ports",
                 "use bubblewrap or runc");
     }
 

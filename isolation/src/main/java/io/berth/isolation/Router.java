@@ -113,7 +113,7 @@ final class Router implements AutoCloseable {
             protection =
                     new Protection(
                             "sandbox network",
-                            "functions reach no network: " + missing.getMessage(),
+                            "functions have no network access: " + missing.getMessage(),
                             "install nftables and slirp4netns or passt, and let the worker's user open /dev/net/tun");
         }
     }

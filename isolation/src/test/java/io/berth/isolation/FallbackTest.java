@@ -20,7 +20,7 @@ class FallbackTest {
             AUTO       | bwrap             | runc, since bwrap is not installed (package bubblewrap)
             AUTO       | bwrap runc        | none: functions are plain processes
             AUTO       | setsid unshare ip | none: functions are plain processes
-            AUTO       | nft               | functions reach no network: nft is not installed
+            AUTO       | nft               | functions have no network access: nft is not installed
             BUBBLEWRAP | bwrap             | berth.worker.isolation=bubblewrap does not work here: bwrap is not installed
             """)
     void shouldNameWhatIsMissing(

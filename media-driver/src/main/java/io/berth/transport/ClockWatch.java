@@ -38,7 +38,7 @@ public final class ClockWatch {
         final long stepMs = now - offsetMs;
         if (Math.abs(stepMs) >= LEAST_STEP_MS) {
             offsetMs = now;
-            log.accept("the clock was set by " + seconds(stepMs) + " s");
+            log.accept("the system clock jumped by " + seconds(stepMs) + " s");
         }
     }
 

@@ -82,8 +82,8 @@ public final class DriverDirectory implements AutoCloseable {
                                         + lastingKey
                                         + "="
                                         + path
-                                        + " is in it, and a media driver deletes what is in its"
-                                        + " directory; give it one of its own");
+                                        + " is in it, and a media driver deletes the contents of its directory; use a"
+                                        + " dedicated directory");
                     }
                 });
     }
@@ -233,7 +233,7 @@ public final class DriverDirectory implements AutoCloseable {
             DriverFiles.delete(path);
             return taken;
         } catch (final IOException problem) {
-            throw new DriverStartException(named + " can't be taken: " + problem, problem);
+            throw new DriverStartException(named + " can't be locked: " + problem, problem);
         }
     }
 
@@ -245,8 +245,8 @@ public final class DriverDirectory implements AutoCloseable {
                     named
                             + " holds "
                             + stranger.get()
-                            + ", and a media driver deletes what is in its directory; give it one"
-                            + " of its own");
+                            + ", and a media driver deletes the contents of its directory; use a dedicated"
+                            + " directory");
         }
         if (DriverFiles.areIn(directory)
                 && !Files.exists(lockFile)
@@ -258,8 +258,8 @@ public final class DriverDirectory implements AutoCloseable {
     private static DriverStartException inUseByStranger(final String named) {
         return new DriverStartException(
                 named
-                        + " is the directory of a media driver that Berth did not start; give Berth"
-                        + " one of its own, or remove it if nothing uses it");
+                        + " is the directory of a media driver that Berth did not start; give Berth a"
+                        + " dedicated directory, or remove it if nothing uses it");
     }
 
     /**

@@ -23,7 +23,9 @@ class ClockWatchTest {
         watch.look(log::add);
         pass(500, 20);
         watch.look(log::add);
-        assertEquals(List.of("the clock was set by +30 s", "the clock was set by -1.5 s"), log);
+        assertEquals(
+                List.of("the system clock jumped by +30 s", "the system clock jumped by -1.5 s"),
+                log);
     }
 
     private void pass(final long milliseconds, final long stepMs) {

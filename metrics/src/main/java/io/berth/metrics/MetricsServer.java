@@ -78,7 +78,11 @@ public final class MetricsServer implements AutoCloseable {
                 case "/metrics" -> send(exchange, 200, Samples.CONTENT_TYPE, scrape(process));
                 case "/live" -> judge(exchange, "live", process.whyNotLive());
                 case "/ready" -> judge(exchange, "ready", process.whyNotReady());
-                default -> say(exchange, 404, "here are /metrics, /live and /ready");
+                default ->
+                        say(
+                                exchange,
+                                404,
+                                "not found; the paths here are /metrics, /live and /ready");
             }
         }
     }
@@ -93,14 +97,14 @@ public final class MetricsServer implements AutoCloseable {
                         time ->
                                 samples.add(
                                         "process_cpu_seconds_total",
-                                        "Processor time of the process",
+                                        "CPU time of the process",
                                         time.toMillis() / 1e3));
         info.startInstant()
                 .ifPresent(
                         start ->
                                 samples.add(
                                         "process_start_time_seconds",
-                                        "When the process began",
+                                        "Start time of the process",
                                         start.getEpochSecond()));
         final Runtime jvm = Runtime.getRuntime();
         samples.add(

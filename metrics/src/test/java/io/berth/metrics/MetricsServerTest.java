@@ -67,7 +67,9 @@ class MetricsServerTest implements Monitored {
             whyNotReady = null;
             assertEquals("200 ready\n", ask("GET", "/ready"));
             assertEquals("200 ", ask("HEAD", "/ready"));
-            assertEquals("404 here are /metrics, /live and /ready\n", ask("GET", "/"));
+            assertEquals(
+                    "404 not found; the paths here are /metrics, /live and /ready\n",
+                    ask("GET", "/"));
             assertEquals("405 only GET and HEAD\n", ask("DELETE", "/live"));
         }
     }

@@ -156,7 +156,7 @@ public final class ProcessProperties {
                         setting.origin
                                 + ": "
                                 + key
-                                + " is used to the letter, since '"
+                                + " is taken literally, because '"
                                 + setting.written
                                 + "' exists; move it to "
                                 + meant
@@ -170,7 +170,7 @@ public final class ProcessProperties {
                                 + key
                                 + "="
                                 + meant
-                                + " is used to the letter: write the path without variables");
+                                + " is taken literally: write the path without variables");
             }
             return Path.of(meant);
         } catch (final InvalidPathException e) {
@@ -310,12 +310,12 @@ public final class ProcessProperties {
                             + entry.getValue().line()
                             + ": '"
                             + key
-                            + "' is no setting and has no effect"
+                            + "' is not a known setting and has no effect"
                             + near(key));
         }
         for (final String key : new TreeSet<>(system.stringPropertyNames())) {
             if (key.startsWith(OUR_PREFIX) && !known.contains(key)) {
-                warnings.add("-D" + key + " is no setting and has no effect" + near(key));
+                warnings.add("-D" + key + " is not a known setting and has no effect" + near(key));
             }
         }
         for (final String name : new TreeSet<>(environment.keySet())) {

@@ -90,7 +90,7 @@ public final class SettingsFile {
                                 + key
                                 + " is set again; line "
                                 + former.line
-                                + " does not count");
+                                + " is ignored");
             }
         }
     }

@@ -87,7 +87,7 @@ public final class AccessList {
         final Grant known = current(name);
         check(
                 known != null,
-                "the key of " + name + " was withdrawn: 'berth keys add' lets a new one in");
+                "the key of " + name + " was revoked: authorise a new one with 'berth keys add'");
         return known.key().equals(key)
                 ? this
                 : change(name, old -> old.with(old.key(), KeyState.REPLACED))
@@ -143,15 +143,19 @@ public final class AccessList {
         final Grant known = find(grant.key());
         if (known != null) {
             throw new IllegalArgumentException(
-                    (known.isWithdrawn() ? "this key was withdrawn from " : "this key is one of ")
+                    (known.isWithdrawn()
+                                    ? "this key was revoked for "
+                                    : "this key already belongs to ")
                             + known.name()
-                            + ": 'berth keys make FILE' makes another");
+                            + ": 'berth keys make FILE' creates another");
         }
         final List<Grant> all = new ArrayList<>(grants);
         if (all.size() >= MAX_KEYS) {
             check(
                     all.remove(all.stream().filter(Grant::isWithdrawn).findFirst().orElse(null)),
-                    "a cell has at most " + MAX_KEYS + " keys: withdraw one");
+                    "a cluster can have at most "
+                            + MAX_KEYS
+                            + " keys: revoke one with 'berth keys withdraw'");
         }
         all.add(grant);
         return new AccessList(all, isRequired);
@@ -172,7 +176,8 @@ public final class AccessList {
                                         grant ->
                                                 grant.role() == KeyRole.OPERATOR
                                                         && !grant.isWithdrawn()),
-                "no operator would get in: first 'berth keys add NAME KEY --role operator'");
+                "no operator would have access: first run 'berth keys add NAME KEY --role"
+                        + " operator'");
         return this;
     }
 
@@ -183,7 +188,7 @@ public final class AccessList {
                 "no key has the name " + name + ": see 'berth keys list'");
         check(
                 name.indexOf('#') < 0,
-                "a node makes a new key when it starts without node.key in its directory");
+                "a node generates a new key when it starts without node.key in its directory");
     }
 
     private static void check(final boolean holds, final String otherwise) {

@@ -135,7 +135,7 @@ public final class Identity {
         }
         String reason = cause.getMessage();
         if (cause instanceof NoSuchFileException) {
-            reason = "there is no such file; 'berth keys make FILE' makes one";
+            reason = "there is no such file; 'berth keys make FILE' creates one";
         } else if (cause instanceof AccessDeniedException) {
             reason = "permission denied to user " + System.getProperty("user.name");
         } else if (cause instanceof FileAlreadyExistsException) {

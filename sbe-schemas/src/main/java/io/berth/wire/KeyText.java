@@ -48,6 +48,7 @@ final class KeyText {
         } catch (final IllegalArgumentException ignored) {
             // The decoder's message would quote from the key.
         }
-        throw new IllegalArgumentException("the key is cut off or mistyped: copy it again, whole");
+        throw new IllegalArgumentException(
+                "the key is truncated or mistyped: copy the whole key again");
     }
 }

@@ -38,7 +38,7 @@ public final class KeyWatch implements AutoCloseable {
                 log.accept(
                         "berth.keys.file: "
                                 + problem.getMessage()
-                                + "; the keys of before go on counting");
+                                + "; the previous keys stay in use");
             }
         }
     }

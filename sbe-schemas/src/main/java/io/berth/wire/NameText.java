@@ -39,7 +39,7 @@ public final class NameText {
         if (name.startsWith(" ") || name.endsWith(" ")) {
             return "it begins or ends with a space";
         }
-        return INVISIBLE.matcher(name).find() ? "it has a character that does not show" : null;
+        return INVISIBLE.matcher(name).find() ? "it has an invisible character" : null;
     }
 
     /**

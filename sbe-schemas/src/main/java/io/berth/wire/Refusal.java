@@ -15,17 +15,19 @@ public enum Refusal {
     public String advice(final PublicKey key) {
         return switch (this) {
             case NO_KEY ->
-                    "the cell requires a key: name its file with --key or BERTH_KEY (a worker: berth.worker.key),"
-                            + " or make one with 'berth keys make' and have an operator add it";
+                    "the cluster requires a key: pass its file with --key or BERTH_KEY (a"
+                            + " worker: berth.worker.key), or create one with 'berth keys make' and have"
+                            + " an operator add it";
             case UNKNOWN_KEY ->
-                    "the cell does not know this key: an operator lets it in with 'berth keys add NAME "
+                    "the cluster does not know this key: an operator can authorise it with"
+                            + " 'berth keys add NAME "
                             + key
                             + " --role ROLE'";
             case WITHDRAWN_KEY ->
                     "the key "
                             + key
-                            + " was withdrawn: make another with 'berth keys make FILE'"
-                            + " and have an operator add it";
+                            + " was revoked: create another with 'berth keys make FILE' and have an"
+                            + " operator add it";
             case BAD_SIGNATURE ->
                     "the signature is not that of "
                             + key

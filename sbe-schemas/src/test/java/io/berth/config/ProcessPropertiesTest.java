@@ -98,9 +98,9 @@ class ProcessPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "file.sync.level=1, 'file, line 1: ''file.sync.level'' is no setting and has no effect: did you mean berth.file.sync.level?'",
-        "BERTH_FILE_SYNC_LEVEL=1, 'file, line 1: ''BERTH_FILE_SYNC_LEVEL'' is no setting and has no effect: did you mean berth.file.sync.level?'",
-        "[node], 'file, line 1: ''[node]'' is no setting and has no effect'"
+        "file.sync.level=1, 'file, line 1: ''file.sync.level'' is not a known setting and has no effect: did you mean berth.file.sync.level?'",
+        "BERTH_FILE_SYNC_LEVEL=1, 'file, line 1: ''BERTH_FILE_SYNC_LEVEL'' is not a known setting and has no effect: did you mean berth.file.sync.level?'",
+        "[node], 'file, line 1: ''[node]'' is not a known setting and has no effect'"
     })
     void shouldNameALineThatHasNoEffect(final String line, final String warning) {
         final ProcessProperties properties = properties(line, Map.of());
@@ -132,7 +132,7 @@ class ProcessPropertiesTest {
 
         assertEquals("2", properties.text(LEVEL));
         assertEquals(
-                "line 2: berth.file.sync.level is set again; line 1 does not count",
+                "line 2: berth.file.sync.level is set again; line 1 is ignored",
                 report(properties).get(0));
     }
 
@@ -163,7 +163,7 @@ class ProcessPropertiesTest {
         final ProcessProperties properties = properties("berth.node.dir=" + literal, Map.of());
 
         assertEquals(literal, properties.path("berth.node.dir"));
-        assertTrue(report(properties).get(0).contains("is used to the letter"));
+        assertTrue(report(properties).get(0).contains("is taken literally"));
     }
 
     private Path path(final String text) {

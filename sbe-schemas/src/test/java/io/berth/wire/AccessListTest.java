@@ -45,7 +45,7 @@ class AccessListTest {
         final AccessList after = rotated.withdraw("shop", true);
         assertEquals(Grant.of("shop", key(3), KeyRole.CALLER, "a"), after.current("shop"));
         assertEquals(Refusal.WITHDRAWN_KEY, after.require(false).refusal(key(2)));
-        refused("withdrawn", () -> after.rotate("shop", key(2)));
+        refused("revoked", () -> after.rotate("shop", key(2)));
     }
 
     @Test

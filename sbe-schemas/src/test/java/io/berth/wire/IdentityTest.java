@@ -68,7 +68,7 @@ class IdentityTest {
         final String text = ONE.publicKey().toString();
         assertEquals(ONE.publicKey(), PublicKey.parse(" “" + text + "”\r\n"));
         assertEquals(
-                "the key is cut off or mistyped: copy it again, whole",
+                "the key is truncated or mistyped: copy the whole key again",
                 assertThrows(
                                 IllegalArgumentException.class,
                                 () -> PublicKey.parse(text.substring(0, text.length() - 1)))

@@ -147,7 +147,7 @@ public final class BerthWorker {
             System.setErr(stream);
         } catch (final IOException problem) {
             log.accept(
-                    "what functions print stays in this log, without a bound:"
+                    "function output goes to this log, with no size limit:"
                             + " berth.worker.function.log.dir="
                             + context.functionLogDir()
                             + " can't be written: "
@@ -206,7 +206,8 @@ public final class BerthWorker {
             agent.onClose();
         } catch (final OutOfMemoryError problem) {
             log.accept(
-                    "ends: out of memory while these functions ran: " + agent.runningFunctions());
+                    "exiting: out of memory while these functions ran: "
+                            + agent.runningFunctions());
             return UNEXPECTED;
         } catch (final RuntimeException | Error problem) {
             final StackTraceElement[] trace = problem.getStackTrace(); // a JVM may leave it out

@@ -174,7 +174,7 @@ public final class WorkerAgent implements Agent {
         if (aeron.isClosed()) {
             // Nothing comes back from here: a process that goes on would reach nobody for ever.
             throw new IllegalStateException(
-                    "the Aeron client is closed: this process stood still for too long, or its"
+                    "the Aeron client is closed: this process was paused for too long, or its"
                             + " media driver failed");
         }
         work += payloads.poll();

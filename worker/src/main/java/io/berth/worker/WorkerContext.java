@@ -209,7 +209,7 @@ public record WorkerContext(
         final int given = properties.number(key, 1_000, 1, 100_000);
         if (given > MOST_SANDBOXES) {
             properties.warn(
-                    "%s=%d: a cell takes at most %d sandboxes a worker, so that many are used"
+                    "%s=%d: a cluster allows at most %d sandboxes per worker, so that limit applies"
                             .formatted(key, given, MOST_SANDBOXES));
         }
         return Math.min(given, MOST_SANDBOXES);
@@ -231,7 +231,7 @@ public record WorkerContext(
     private static String name(final ProcessProperties properties) {
         final String name =
                 properties.requiredText(
-                        "berth.worker.name", "name of the worker, unique in the cell");
+                        "berth.worker.name", "name of the worker, unique in the cluster");
         final boolean plain = name.chars().allMatch(c -> c > ' ' && c != '#');
         if (!plain || name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
             throw ProcessProperties.bad(

@@ -141,7 +141,7 @@ final class WorkerDriver implements AutoCloseable {
                             + (usable >> 20)
                             + " MiB are free in "
                             + parent
-                            + ", berth.shm.min asks for "
+                            + ", berth.shm.min requires "
                             + (context.minShmBytes() >> 20)
                             + " MiB");
         }

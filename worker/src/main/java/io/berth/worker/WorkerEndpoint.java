@@ -45,9 +45,9 @@ public record WorkerEndpoint(String told, String host, int port, String home) {
                 KEY
                         + "="
                         + endpoint
-                        + " is an address that no caller can reach; they are told "
+                        + " is an address that no caller can reach; advertising "
                         + told
-                        + ": write that, or another one of this machine, and "
+                        + " instead: set that or another address of this host, and "
                         + BIND_KEY
                         + "="
                         + bound);

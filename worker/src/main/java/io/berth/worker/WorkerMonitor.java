@@ -16,28 +16,28 @@ import java.util.concurrent.TimeUnit;
 final class WorkerMonitor implements Monitored {
     private static final long READY_STILL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long LIVE_STILL_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final String STILL = "its thread stands still";
+    private static final String STILL = "its main thread is stalled";
     private static final String COUNTERS =
             """
-            berth-worker-begun berth_worker_runs_begun_total Runs that began
-            berth-worker-booked-runs berth_worker_booked_runs_total Runs that ended under bookings
-            berth-worker-running berth_worker_running Runs that go on
-            berth-worker-bookings-held berth_worker_bookings Slots that bookings hold
+            berth-worker-begun berth_worker_runs_begun_total Runs started
+            berth-worker-booked-runs berth_worker_booked_runs_total Runs finished under bookings
+            berth-worker-running berth_worker_running Runs in progress
+            berth-worker-bookings-held berth_worker_bookings Concurrency slots held by bookings
             berth-worker-sandboxes berth_worker_sandboxes Sandboxes
-            berth-worker-stuck berth_worker_stuck_sandboxes Sandboxes whose run ignores its time limit
+            berth-worker-stuck berth_worker_stuck_sandboxes Sandboxes whose run ignores its timeout
             berth-worker-sandboxes-started berth_worker_starts_total Sandboxes that started
-            berth-worker-starts-failed berth_worker_starts_failed_total Sandboxes that did not start
-            berth-worker-refused berth_worker_refused_total Payloads that were refused
-            berth-worker-revoked berth_worker_revoked_total Placements under which no run began
-            berth-worker-bad-mac berth_worker_bad_mac_total Payloads that no balancer had certified
-            berth-worker-lease-over berth_worker_lease_over_total Payloads that came when the lease was over
-            berth-worker-malformed berth_worker_malformed_total Broken messages
+            berth-worker-starts-failed berth_worker_starts_failed_total Sandboxes that failed to start
+            berth-worker-refused berth_worker_refused_total Payloads rejected
+            berth-worker-revoked berth_worker_revoked_total Placements revoked before their run started
+            berth-worker-bad-mac berth_worker_bad_mac_total Payloads without a valid signature of the cluster
+            berth-worker-lease-over berth_worker_lease_over_total Payloads that arrived after the lease expired
+            berth-worker-malformed berth_worker_malformed_total Malformed messages
             berth-worker-double-granted berth_worker_double_granted_total Slots granted twice
-            berth-worker-registrations berth_worker_registrations_total Times that the cell took it in
-            berth-worker-callers berth_worker_callers Clients with a stream to it
-            berth-worker-callers-evicted berth_worker_callers_evicted_total Streams closed to make room
+            berth-worker-registrations berth_worker_registrations_total Registrations with the cluster
+            berth-worker-callers berth_worker_callers Clients connected to this worker
+            berth-worker-callers-evicted berth_worker_callers_evicted_total Client connections closed at the connection limit
             berth-worker-results-kept-bytes berth_worker_results_kept_bytes Results not yet acknowledged
-            berth-worker-errors berth_worker_errors_total Errors of the transport
+            berth-worker-errors berth_worker_errors_total Transport errors
             berth-collections berth_worker_garbage_collections_total Garbage collections
             """;
 
@@ -73,7 +73,7 @@ final class WorkerMonitor implements Monitored {
             return fault;
         }
         if (values.get("berth-worker-state") != RegistrationState.REGISTERED.code()) {
-            return "the cell has not taken it in; its log says why";
+            return "it is not registered with the cluster; see the worker's log";
         }
         return counters.ageNs() > READY_STILL_NS ? STILL : null;
     }
@@ -92,7 +92,7 @@ final class WorkerMonitor implements Monitored {
             for (final String end : List.of("completed", "failed", "timed-out", "cancelled")) {
                 samples.add(
                         "berth_worker_runs_total",
-                        "Runs that ended",
+                        "Runs finished",
                         values.get("berth-worker-" + end),
                         "end",
                         end.replace('-', '_'));
@@ -113,7 +113,7 @@ final class WorkerMonitor implements Monitored {
         samples.add("berth_worker_cpu_cores", "Cores that the worker may use", load.cores() / 1e3);
         samples.add(
                 "berth_worker_cpu_available_cores",
-                "Cores that other programs leave to the worker",
+                "CPU cores not used by other programs",
                 load.available() / 1e3);
         samples.add(
                 "berth_worker_cpu_idle_cores",

@@ -93,8 +93,8 @@ class WorkerContextTest {
         assertEquals(65_536, WorkerContext.conclude(properties).settings().maxSandboxes());
         assertEquals(
                 List.of(
-                        "berth.worker.max.sandboxes=100000: a cell takes at most 65536 sandboxes a"
-                                + " worker, so that many are used"),
+                        "berth.worker.max.sandboxes=100000: a cluster allows at most 65536 sandboxes per"
+                                + " worker, so that limit applies"),
                 List.copyOf(properties.warnings()));
     }
 
@@ -122,9 +122,9 @@ class WorkerContextTest {
                 List.of(
                         "berth.worker.endpoint="
                                 + any
-                                + ":20210 is an address that no caller can reach; they are told "
+                                + ":20210 is an address that no caller can reach; advertising "
                                 + reachable
-                                + ":20210: write that, or another one of this machine, and"
+                                + ":20210 instead: set that or another address of this host, and"
                                 + " berth.worker.bind="
                                 + any),
                 List.copyOf(properties.warnings()));

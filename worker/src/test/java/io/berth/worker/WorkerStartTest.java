@@ -106,7 +106,7 @@ class WorkerStartTest {
                             WorkerStartException.class,
                             () -> WorkerDriver.launch(context, line -> {}));
             assertEquals(3, problem.exitCode());
-            assertTrue(problem.getMessage().contains("berth.shm.min asks for 65536 MiB"));
+            assertTrue(problem.getMessage().contains("berth.shm.min requires 65536 MiB"));
         } else {
             WorkerDriver.launch(context, line -> {}).close();
         }

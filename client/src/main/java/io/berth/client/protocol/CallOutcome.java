@@ -223,8 +223,8 @@ public final class CallOutcome {
         }
         return text
                 + (text.indexOf(": ") < 0 ? ": " : ", ")
-                + "repeated once, as its worker was lost"
-                + (workersLost > 1 ? "; the next one was lost, too" : "");
+                + "retried once because its worker was lost"
+                + (workersLost > 1 ? "; the next worker was lost, too" : "");
     }
 
     /**

@@ -105,7 +105,7 @@ final class ClientSession {
 
     String notAllowed() {
         if (state == State.REFUSED && refusal == EndReason.NOT_ALLOWED) {
-            return "the key of a worker calls no functions: use that of a caller";
+            return "a worker key cannot invoke functions: use a caller key";
         }
         return unconnected == EndReason.NOT_ALLOWED ? advice : "";
     }

@@ -98,7 +98,7 @@ public final class EndText {
                     tenant + " has " + of + " in flight without a reservation";
             case FUNCTION_CONCURRENCY ->
                     "function " + function + " has " + of + " reserved in flight";
-            case FUNCTION_DISABLED -> "function " + function + " is switched off";
+            case FUNCTION_DISABLED -> "function " + function + " is disabled";
             case TENANT_MEMORY ->
                     tenant
                             + " would have "
@@ -115,7 +115,7 @@ public final class EndText {
                             + of
                             + " sandboxes that its rate allows";
             case START_FAILED -> failedStarts(rejection);
-            case NO_LABELLED_WORKER -> "no worker carries the labels of function " + function;
+            case NO_LABELLED_WORKER -> "no worker has the labels of function " + function;
             case NO_CAPACITY -> noCapacity(rejection);
             case PAYLOAD_TOO_LARGE ->
                     "at most "
@@ -125,11 +125,12 @@ public final class EndText {
                                     ? ""
                                     : "; for more, " + rejection.problem());
             case TOO_MANY_SANDBOXES, TOO_MANY_INVOCATIONS -> of + " in use";
-            case FAIR_SHARE -> "it was the turn of other tenants";
+            case FAIR_SHARE -> "other tenants were served first for fairness";
             case DISK_LOW -> "the leader has " + rejection.limitCurrent() + " MiB free on its disk";
             case SANDBOX_EXPECTED -> "a sandbox was expected to serve it in time";
             case NO_CPU -> "all eligible workers were saturated";
-            case NO_START_SLOT -> "the workers with room for it were busy starting other sandboxes";
+            case NO_START_SLOT ->
+                    "the workers with capacity for it were busy starting other sandboxes";
             default -> "";
         };
     }
@@ -138,7 +139,7 @@ public final class EndText {
         final long wanted = rejection.limitCurrent();
         final long free = rejection.limitAllowed();
         if (wanted <= 0) {
-            return "no worker has room";
+            return "no worker has capacity";
         }
         if (free >= wanted) {
             return "asks for " + wanted + " MB, and no worker with that much free could take it";

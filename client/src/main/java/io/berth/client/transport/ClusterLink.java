@@ -319,7 +319,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         if (connected == null && nowNs - connectingSinceNs >= attemptLimitNs()) {
             failed(
                     new TimeoutException(
-                            "no node has answered a request for a session within "
+                            "no node responded to a session request within "
                                     + TimeUnit.NANOSECONDS.toMillis(attemptLimitNs())
                                     + " ms"));
             return 1;

@@ -373,7 +373,7 @@ class ClientProtocolTest {
         assertEnd(ClientEnd.UNKNOWN, EndReason.WORKER_LOST);
         assertEquals(
                 List.of(
-                        "UNKNOWN(WORKER_LOST): repeated once, as its worker was lost; the next one"
+                        "UNKNOWN(WORKER_LOST): retried once because its worker was lost; the next worker"
                                 + " was lost, too"),
                 texts);
     }

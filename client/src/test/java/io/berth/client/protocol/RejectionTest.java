@@ -96,7 +96,7 @@ class RejectionTest {
                 RejectReason.FUNCTION_CONCURRENCY,
                 none);
         assertTold(
-                "NOT_RUN(FUNCTION_DISABLED): function shop/cart is switched off",
+                "NOT_RUN(FUNCTION_DISABLED): function shop/cart is disabled",
                 RejectReason.FUNCTION_DISABLED,
                 none);
         assertTold(
@@ -109,7 +109,7 @@ class RejectionTest {
                 RejectReason.SCALE_UP_RATE,
                 none);
         assertTold(
-                "NOT_RUN(NO_LABELLED_WORKER): no worker carries the labels of function shop/cart",
+                "NOT_RUN(NO_LABELLED_WORKER): no worker has the labels of function shop/cart",
                 RejectReason.NO_LABELLED_WORKER,
                 none);
         assertTold("NOT_RUN(INVALID_ARGUMENT)", RejectReason.INVALID_ARGUMENT, none);
@@ -124,7 +124,7 @@ class RejectionTest {
                 RejectReason.DEADLINE,
                 RejectReason.TENANT_CONCURRENCY);
         assertTold(
-                "NOT_RUN(DEADLINE): waited for FAIR_SHARE, it was the turn of other tenants",
+                "NOT_RUN(DEADLINE): waited for FAIR_SHARE, other tenants were served first for fairness",
                 RejectReason.DEADLINE,
                 RejectReason.FAIR_SHARE);
         assertTold(
@@ -132,7 +132,7 @@ class RejectionTest {
                 RejectReason.DEADLINE,
                 RejectReason.NO_CPU);
         assertTold(
-                "NOT_RUN(DEADLINE): waited for a start slot, the workers with room for it were busy starting other sandboxes",
+                "NOT_RUN(DEADLINE): waited for a start slot, the workers with capacity for it were busy starting other sandboxes",
                 RejectReason.DEADLINE,
                 RejectReason.NO_START_SLOT);
     }

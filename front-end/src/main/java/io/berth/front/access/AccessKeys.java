@@ -89,13 +89,14 @@ public final class AccessKeys {
             throws IOException {
         if (NameText.tenantFault(tenant) != null || tenant.contains("\"")) {
             throw bad(
-                    "a tenant's name there has no '/', no quotes, nothing invisible and no blanks around it");
+                    "a tenant name must have no '/', quotes, invisible characters or surrounding"
+                            + " spaces");
         }
         final AccessKey key = AccessKey.random(tenant).restricted(isInvokeOnly, expires);
         try {
             appendLine(file, KeyLines.format(key));
         } catch (final CharacterCodingException ex) {
-            throw bad("it is no text in UTF-8");
+            throw bad("it is not UTF-8 text");
         }
         keys = read().keys;
         return key;
@@ -165,10 +166,10 @@ public final class AccessKeys {
                                 read.problems.get(0)
                                         + "; only the "
                                         + keys.size()
-                                        + " keys of correct lines are valid");
+                                        + " keys on valid lines are accepted");
             }
         } catch (final ConfigurationException ex) {
-            found = ex.getMessage() + "; the keys of before stay";
+            found = ex.getMessage() + "; the previous keys stay in use";
         }
         if (!keys.equals(before) || !Objects.equals(found, problem)) {
             log.accept(found == null ? about(Integer.toString(keys.size())) : found);
@@ -180,7 +181,7 @@ public final class AccessKeys {
         try {
             return new KeyLines(lines(file));
         } catch (final NoSuchFileException ex) {
-            throw bad("there is no such file; 'berth front-end init' makes it");
+            throw bad("there is no such file; 'berth front-end init' creates it");
         } catch (final IOException ex) {
             throw bad("it can't be read (" + ex.getMessage() + ")");
         }

@@ -56,7 +56,7 @@ public final class KeyGate implements Gate {
             throw invalid("The credential must be scoped to the service 'lambda'.");
         }
         if (!signature.headerNames().contains("host")) {
-            throw incomplete("The header Host must be signed.");
+            throw incomplete("The Host header must be signed.");
         }
         if (!signature.isOf(request, key.secret())) {
             throw invalid(
@@ -76,10 +76,10 @@ public final class KeyGate implements Gate {
         if (!Hashes.areEqual(key.ticket(until), ticket.group(1))
                 || clock.instant().isAfter(until)) {
             throw LambdaError.denied(
-                    "This link is wrong or has expired; 'berth front-end link' makes a new one.");
+                    "This link is wrong or has expired; 'berth front-end link' creates a new one.");
         }
         if (!request.route().isForPage()) {
-            throw LambdaError.denied("A link to the page does not allow this operation.");
+            throw LambdaError.denied("A web console link does not allow this operation.");
         }
         return new Caller(key.tenant(), Caller.DEFAULT_REGION, key.id());
     }
@@ -90,12 +90,14 @@ public final class KeyGate implements Gate {
             throw new LambdaError(
                     403,
                     "MissingAuthenticationTokenException",
-                    "Sign the request with an access key. For the page, 'berth front-end link' makes a link.");
+                    "Sign the request with an access key. For the web console, run 'berth"
+                            + " front-end link'.");
         }
         final Signature signature = Signature.parse(header);
         if (signature == null) {
             throw incomplete(
-                    "The header Authorization must be of AWS4-HMAC-SHA256, with Credential, SignedHeaders and Signature.");
+                    "The Authorization header must use AWS4-HMAC-SHA256, with Credential,"
+                            + " SignedHeaders and Signature.");
         }
         return signature;
     }
@@ -107,7 +109,8 @@ public final class KeyGate implements Gate {
             throw new LambdaError(
                     403,
                     "UnrecognizedClientException",
-                    "This front end does not know the access key; 'berth front-end add-key' makes one.");
+                    "This front end does not know the access key; 'berth front-end add-key'"
+                            + " creates one.");
         }
         if (key.expires() != null && key.isExpired(clock.instant())) {
             throw new LambdaError(
@@ -115,7 +118,7 @@ public final class KeyGate implements Gate {
                     "ExpiredTokenException",
                     "The access key expired at "
                             + key.expires()
-                            + "; 'berth front-end add-key' makes a new one.");
+                            + "; 'berth front-end add-key' creates a new one.");
         }
         if (key.isInvokeOnly() && !request.route().isInvocation()) {
             throw LambdaError.denied("This access key can only invoke functions.");
@@ -134,7 +137,7 @@ public final class KeyGate implements Gate {
             }
         } catch (final DateTimeException ex) {
             throw incomplete(
-                    "The header X-Amz-Date must be a time such as " + TIME.format(now) + ".");
+                    "The X-Amz-Date header must be a time such as " + TIME.format(now) + ".");
         }
         if (!text.startsWith(day)) {
             throw invalid("The credential must be scoped to the day of X-Amz-Date.");

@@ -120,7 +120,7 @@ final class KeyLines {
             final AccessKey former = keys.put(id, key);
             if (former != null && !former.equals(key)) {
                 ambiguous.add(id);
-                problems.add("line " + number + " repeats an ID, but an ID must stand once");
+                problems.add("line " + number + " repeats an ID; each ID must be unique");
             }
         }
     }

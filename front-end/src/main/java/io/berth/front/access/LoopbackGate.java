@@ -60,7 +60,7 @@ public final class LoopbackGate implements Gate {
 
     private static LambdaError foreign(final String header, final String value) {
         return LambdaError.denied(
-                "%s '%s' is foreign. Without access keys a front end serves localhost alone: see berth.front.access.keys."
+                "%s '%s' is not local. Without access keys a front end serves only localhost: see berth.front.access.keys."
                         .formatted(header, value));
     }
 }

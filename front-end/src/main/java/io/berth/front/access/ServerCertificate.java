@@ -79,7 +79,7 @@ public final class ServerCertificate {
         } catch (final ConfigurationException ex) {
             if (!ex.getMessage().equals(problem)) {
                 problem = ex.getMessage();
-                log.accept(problem + "; the former certificate stays in use");
+                log.accept(problem + "; the previous certificate stays in use");
             }
         }
     }

@@ -67,7 +67,7 @@ public final class CellClients implements AutoCloseable {
                 || System.nanoTime() - lastErrorNs > TimeUnit.MINUTES.toNanos(1)) {
             lastError = error;
             lastErrorNs = System.nanoTime();
-            log.accept("client of the cell: " + error);
+            log.accept("cluster client: " + error);
         }
     }
 
@@ -108,9 +108,11 @@ public final class CellClients implements AutoCloseable {
         } catch (final AdminException ex) {
             if (ex.isNotAllowed()) {
                 throw LambdaError.denied(
-                        "The cell does not know this front end as an owner of the tenant: an operator changes that with 'berth keys add'.");
+                        "This front end's key is not an owner of the tenant: an operator can grant"
+                                + " that with 'berth keys add'.");
             }
-            throw LambdaError.service("The front end could not ask the cell: " + ex.getMessage());
+            throw LambdaError.service(
+                    "The front end could not query the cluster: " + ex.getMessage());
         } catch (final IllegalArgumentException ex) {
             throw LambdaError.invalidParameter(ex.getMessage());
         } finally {
@@ -139,7 +141,7 @@ public final class CellClients implements AutoCloseable {
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
         }
-        throw LambdaError.service("The cell has not answered earlier questions yet.");
+        throw LambdaError.service("The cluster has not responded to earlier requests yet.");
     }
 
     /**

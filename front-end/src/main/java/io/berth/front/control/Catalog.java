@@ -163,15 +163,15 @@ final class Catalog {
                     new LambdaError(
                             400,
                             "CodeStorageExceededException",
-                            "No room in the cell (%s). A function has at most %s versions and %s aliases."
+                            "A cluster limit is reached (%s). A function has at most %s versions and %s aliases."
                                     .formatted(
                                             reply.reason(),
                                             Qualifier.MAX_VERSIONS,
                                             Qualifier.MAX_ALIASES));
             case INVALID_ARGUMENT ->
                     LambdaError.invalidParameter(
-                            "The cell does not take this name or value for " + name.arn());
-            default -> LambdaError.service("The cell has refused the change: " + reply.reason());
+                            "The cluster does not accept this name or value for " + name.arn());
+            default -> LambdaError.service("The cluster rejected the change: " + reply.reason());
         };
     }
 }

@@ -140,6 +140,7 @@ final class Documents {
         }
         return ControlException.is(ex, ControlException.REFUSED)
                 ? LambdaError.denied(ex.getMessage())
-                : LambdaError.service("The front end could not move code: " + ex.getMessage());
+                : LambdaError.service(
+                        "The front end could not transfer the code: " + ex.getMessage());
     }
 }

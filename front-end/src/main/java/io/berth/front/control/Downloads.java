@@ -31,7 +31,8 @@ final class Downloads {
     Chunks open(final String tenant, final String digest) throws IOException {
         final Shares.Share room = shares.of(tenant);
         if (!room.tryTake(1)) {
-            throw LambdaError.busy("this front end hands out " + MOST + " zips at a time");
+            throw LambdaError.busy(
+                    "this front end serves at most " + MOST + " code downloads at a time");
         }
         try {
             return new FileChunks(fetch(tenant, digest), room);

@@ -198,10 +198,7 @@ public final class AccessLog implements AutoCloseable {
 
     /** Adds its metrics. */
     public void collect(final Samples samples) {
-        samples.add(
-                "berth_front_access_log_dropped_total",
-                "Lines that the access log has dropped",
-                dropped());
+        samples.add("berth_front_access_log_dropped_total", "Access log lines dropped", dropped());
     }
 
     long dropped() {

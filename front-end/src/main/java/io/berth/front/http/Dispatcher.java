@@ -111,8 +111,7 @@ final class Dispatcher {
     static Response withRoom(final Account account, final Response response) {
         return account.reserveResponse(response.body().length)
                 ? response
-                : LambdaError.resultLost(
-                                "answers that are not read yet take all of berth.front.body.memory.")
+                : LambdaError.resultLost("unread responses use all of berth.front.body.memory.")
                         .response();
     }
 
@@ -124,7 +123,10 @@ final class Dispatcher {
         }
         tell("request " + request.id(), cause);
         return request.route()
-                .failure("the front end has failed; its log names request " + request.id() + ".");
+                .failure(
+                        "internal error in the front end; search its log for request "
+                                + request.id()
+                                + ".");
     }
 
     void tell(final String what, final Throwable failure) {

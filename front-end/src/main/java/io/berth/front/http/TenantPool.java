@@ -60,7 +60,8 @@ public final class TenantPool {
 
     private synchronized void add(final String tenant, final Runnable task) {
         if (!waiting.of(tenant).tryTake(1)) {
-            throw LambdaError.busy("too many requests of this tenant wait in this front end");
+            throw LambdaError.busy(
+                    "too many requests of this tenant are waiting in this front end");
         }
         queues.computeIfAbsent(tenant, first -> new ArrayDeque<>()).add(task);
         startTasks();

@@ -104,22 +104,23 @@ final class Traffic {
         samples.add("berth_front_connections", "Open connections", connections.get());
         samples.add("berth_front_connections_max", "Most connections", limits.connections());
         samples.add(
-                "berth_front_requests_running",
-                "Requests that wait for their answer",
-                running.total());
-        samples.add("berth_front_body_bytes", "Memory that larger bodies hold", bodyBytes.total());
-        samples.add("berth_front_body_max_bytes", "Most memory for bodies", limits.bodyBytes());
+                "berth_front_requests_running", "Requests waiting for a response", running.total());
+        samples.add(
+                "berth_front_body_bytes",
+                "Memory in use for large request and response bodies",
+                bodyBytes.total());
+        samples.add("berth_front_body_max_bytes", "Memory limit for bodies", limits.bodyBytes());
         byStatus.forEach(
                 (status, count) ->
                         samples.add(
                                 "berth_front_requests_total",
-                                "Answered requests",
+                                "Requests completed",
                                 count.sum(),
                                 "status",
                                 status.toString()));
         samples.addHistogram(
                 "berth_front_request_seconds",
-                "From the head of a request to that of its answer",
+                "Time from the request headers to the response headers",
                 SECONDS,
                 IntStream.range(0, SECONDS.length).mapToLong(byDuration::get).toArray(),
                 totalNs.sum() / 1e9);

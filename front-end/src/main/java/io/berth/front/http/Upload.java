@@ -52,7 +52,7 @@ final class Upload {
     private void reserve(final int oldLength, final int newLength) {
         if (!account.reserveUpload(oldLength, newLength)) {
             throw LambdaError.busy(
-                    "large requests and answers take all of berth.front.body.memory");
+                    "large requests and responses use all of berth.front.body.memory");
         }
     }
 

@@ -28,12 +28,13 @@ public final class Outcomes {
             case START_FAILED -> null;
             case UNKNOWN_FUNCTION, UNKNOWN_TENANT, INVALID_ARGUMENT -> notFound(function);
             case NOT_ALLOWED ->
-                    LambdaError.denied("The cell refuses the front end's key: " + result.message());
+                    LambdaError.denied(
+                            "The cluster rejects the front end's key: " + result.message());
             case PAYLOAD_TOO_LARGE ->
                     LambdaError.tooLarge(
                             result.message()
-                                    + "; 'berth policy set --max-payload' raises the cell's limit.");
-            case CANCELLED -> LambdaError.conflict("The call was cancelled before it began.");
+                                    + "; 'berth policy set --max-payload' raises the cluster's limit.");
+            case CANCELLED -> LambdaError.conflict("The call was cancelled before it started.");
             case FUNCTION_CONCURRENCY, FUNCTION_DISABLED ->
                     throttled(LambdaError.RESERVED_CONCURRENCY, result);
             case TENANT_CONCURRENCY,
@@ -56,7 +57,7 @@ public final class Outcomes {
                     new LambdaError(502, "ResourceNotReadyException", result.message());
             case UNAVAILABLE ->
                     LambdaError.service(
-                            "The function has not run: the cell has no leader, or is out of reach.");
+                            "The function has not run: the cluster has no leader or is unreachable.");
             default -> LambdaError.service(result.message());
         };
     }
@@ -78,7 +79,8 @@ public final class Outcomes {
                     // A call that waited in the client for a booking had no request that could
                     // learn a cause.
                     case DEADLINE ->
-                            ": no sandbox came free in time; 'berth explain FUNCTION' says what the function's calls wait for";
+                            ": no sandbox became free in time; 'berth explain FUNCTION' shows what the"
+                                    + " function's calls wait for";
                     case NO_CAPACITY -> ": no worker has the memory for another sandbox now";
                     default -> "";
                 };

@@ -27,7 +27,8 @@ public final class Streams {
         final int units = 1 + call.payload().length / BYTES_EACH;
         final Shares.Share room = memory.of(call.function().tenant());
         if (!room.tryTake(units)) {
-            throw LambdaError.busy("there is a stream for each MiB of berth.front.body.memory");
+            throw LambdaError.busy(
+                    "too many streams: the limit is one per MiB of berth.front.body.memory");
         }
         return CompletableFuture.completedFuture(call)
                 .thenCompose(invoker::stream)
@@ -46,8 +47,7 @@ public final class Streams {
             final ResultStream stream, final Shares.Share room, final int units) {
         final int more = stream.result().isDone() ? 2 * stream.available() / BYTES_EACH : 0;
         if (!room.tryTake(more)) {
-            throw LambdaError.resultLost(
-                    "streams that are not read yet take all of berth.front.body.memory.");
+            throw LambdaError.resultLost("unread streams use all of berth.front.body.memory.");
         }
         return new StreamedResult(stream, () -> room.release(units + more));
     }

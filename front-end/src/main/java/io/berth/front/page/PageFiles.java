@@ -35,7 +35,7 @@ final class PageFiles {
                         : null;
         try (InputStream in = type == null ? null : PageFiles.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw LambdaError.notFound("The page has no such file.");
+                throw LambdaError.notFound("The web console has no such file.");
             }
             return Response.of(200, type + "; charset=utf-8", in.readAllBytes())
                     .header("Content-Security-Policy", POLICY)

@@ -88,11 +88,11 @@ public final class PageRoutes {
         } catch (final ControlException no) {
             throw no.status() == ControlException.NOT_FOUND
                     ? LambdaError.notFound("There is " + no.getMessage() + ".")
-                    : LambdaError.denied(
-                            "The cell does not know this front end as an owner of your tenant.");
+                    : LambdaError.denied("This front end's key is not an owner of your tenant.");
         } catch (final IOException ex) {
             throw LambdaError.service(
-                    "The cell does not answer: it has no leader, is too busy, or can't be reached over TCP.");
+                    "The cluster does not respond: it has no leader, is too busy, or can't be"
+                            + " reached over TCP.");
         }
     }
 

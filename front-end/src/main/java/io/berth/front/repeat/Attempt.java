@@ -167,8 +167,8 @@ final class Attempt<T> {
             throw LambdaError.outcomeUnknown(
                     "An earlier attempt at this request may have run, and "
                             + (sighting.kind() == Kind.SILENT
-                                    ? "a worker or the cell does not answer."
-                                    : "the worker that would know is gone or has forgotten."));
+                                    ? "a worker or the cluster does not respond."
+                                    : "the worker that would know is gone or no longer has a record of it."));
         }
     }
 
@@ -178,7 +178,7 @@ final class Attempt<T> {
     }
 
     private static LambdaError barred() {
-        return LambdaError.outcomeUnknown("A later attempt at this request has taken its place.");
+        return LambdaError.outcomeUnknown("A later attempt at this request has replaced this one.");
     }
 
     private <V> void then(final CompletableFuture<V> step, final Consumer<V> next) {

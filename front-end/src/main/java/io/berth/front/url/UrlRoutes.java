@@ -153,7 +153,7 @@ public final class UrlRoutes {
                             ? forLarge.of(function.tenant())
                             : Runnable::run);
         } catch (final LambdaError busy) {
-            throw LambdaError.resultLost("too many results wait in this front end.");
+            throw LambdaError.resultLost("too many results are waiting in this front end.");
         }
     }
 

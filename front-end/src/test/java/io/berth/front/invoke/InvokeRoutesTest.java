@@ -233,7 +233,7 @@ class InvokeRoutesTest {
         assertTrue(
                 answer.headers()
                         .get("X-Berth-Detail")
-                        .contains("no sandbox came free in time; 'berth explain"));
+                        .contains("no sandbox became free in time; 'berth explain"));
     }
 
     @ParameterizedTest

@@ -211,7 +211,7 @@ class CallStoryTest {
     @Test
     void shouldNotBlameMemoryIfOnlyStartSlotsWereShort() {
         assertEquals(
-                "NO_CAPACITY, no start slot was free: the workers with room for it were busy starting other sandboxes",
+                "NO_CAPACITY, no start slot was free: the workers with capacity for it were busy starting other sandboxes",
                 story(
                                 InvocationState.REJECTED,
                                 new ExplainedCall.Obstacle(

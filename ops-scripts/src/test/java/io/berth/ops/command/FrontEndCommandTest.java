@@ -58,8 +58,8 @@ class FrontEndCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "berth.http.address=0.0.0.0:9000, an address on loopback",
-        "berth.http.address=:9000, an address on loopback",
+        "berth.http.address=0.0.0.0:9000, a loopback address",
+        "berth.http.address=:9000, a loopback address",
         "berth.front.acces.keys=keys, did you mean berth.front.access.keys",
         "berth.front.access.keys=nowhere, no such file",
         "berth.front.key=nowhere, berth.front.key",

@@ -124,7 +124,7 @@ class BerthCommandTest {
         assertTrue(
                 said.contains(
                         file
-                                + ": warning: file, line 2: 'file.sync.levle' is no setting and has"
+                                + ": warning: file, line 2: 'file.sync.levle' is not a known setting and has"
                                 + " no effect: did you mean berth.file.sync.level?"),
                 said);
         assertTrue(said.contains("berth.file.sync.level=1,"), said);

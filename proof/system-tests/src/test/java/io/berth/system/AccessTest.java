@@ -178,8 +178,8 @@ class AccessTest {
         refused("bank", "functions delete f --tenant shop", NOT_ALLOWED);
         refused("bank", "keys require --undo", NOT_ALLOWED);
         refused("worker-0", "workers drain worker-0", NOT_ALLOWED);
-        refused("worker-0", "invoke f --tenant shop", "the key of a worker");
-        refused("ann", "keys withdraw operator", "no operator would get in");
+        refused("worker-0", "invoke f --tenant shop", "a worker key");
+        refused("ann", "keys withdraw operator", "no operator would have access");
         for (final String holder : List.of("shop", "worker-0")) {
             try (RawSession session = raw(holder)) {
                 final DirectBuffer answer =
@@ -319,7 +319,7 @@ class AccessTest {
         Fleet.await(
                 LIMIT,
                 "the refusal",
-                () -> call(shop, "shop/f").toString().contains("was withdrawn"));
+                () -> call(shop, "shop/f").toString().contains("was revoked"));
         assertThrows(AuthenticationException.class, () -> raw("shop"));
     }
 

@@ -50,7 +50,7 @@ public final class WorkerControl implements AutoCloseable {
                             + address.getPort()
                             + " can't be bound ("
                             + problem.getMessage()
-                            + "): nodes can't ask this worker, as for 'berth logs'");
+                            + "): nodes can't query this worker, for example for 'berth logs'");
         }
     }
 

@@ -39,7 +39,7 @@ public final class HistoryDirectory {
             Files.createDirectories(directory);
         } catch (final IOException ex) {
             throw new HistoryException(
-                    "cannot make directory " + directory + ": " + HistoryException.reasonOf(ex),
+                    "cannot create directory " + directory + ": " + HistoryException.reasonOf(ex),
                     ex);
         }
         return HistoryWriter.create(newFile(directory, name), kind, name, log);

@@ -52,10 +52,11 @@ final class HistoryFile implements AutoCloseable {
                     chunkLength,
                     maxLength);
         } catch (final FileAlreadyExistsException ex) {
-            throw new HistoryException("history file " + path + " is there already", ex);
+            throw new HistoryException("history file " + path + " already exists", ex);
         } catch (final IOException ex) {
             throw new HistoryException(
-                    "cannot make history file " + path + ": " + HistoryException.reasonOf(ex), ex);
+                    "cannot create history file " + path + ": " + HistoryException.reasonOf(ex),
+                    ex);
         }
     }
 
@@ -73,7 +74,7 @@ final class HistoryFile implements AutoCloseable {
      */
     MappedByteBuffer grow() throws IOException {
         if (length + chunkLength > maxLength) {
-            throw new IOException("it has reached its longest length of " + maxLength + " bytes");
+            throw new IOException("it has reached its maximum size of " + maxLength + " bytes");
         }
         for (int done = 0; done < chunkLength; ) {
             zeros.position(0).limit(Math.min(ZEROS_LENGTH, chunkLength - done));

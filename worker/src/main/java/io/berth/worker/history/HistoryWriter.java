@@ -223,7 +223,7 @@ public final class HistoryWriter extends History {
                 log.accept(
                         "history file "
                                 + file.path()
-                                + " takes no more records: "
+                                + " accepts no more records: "
                                 + (ex instanceof IOException problem
                                         ? HistoryException.reasonOf(problem)
                                         : ex.toString()));

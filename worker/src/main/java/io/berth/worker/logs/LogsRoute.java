@@ -31,7 +31,7 @@ public final class LogsRoute implements WorkerRoute {
             return ControlJson.write(LogSearch.answer(logs, worker, query));
         } catch (final IOException problem) {
             throw new UncheckedIOException(
-                    "it can't read its logs: " + problem.getMessage(), problem);
+                    "the worker can't read its function logs: " + problem.getMessage(), problem);
         }
     }
 }

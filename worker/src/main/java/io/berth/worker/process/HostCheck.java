@@ -161,7 +161,7 @@ final class HostCheck implements AutoCloseable {
         if (found != null && fault == null) {
             log.accept("not ready: " + found);
         } else if (found == null && fault != null) {
-            log.accept("the fault of the host is over: sandboxes can start again");
+            log.accept("the host fault has cleared: sandboxes can start again");
         }
         fault = found;
     }

@@ -140,7 +140,7 @@ public record ProcessSettings(
                     .toRealPath();
         } catch (final IOException problem) {
             throw new IOException(
-                    DIRECTORY + "=" + directory + " can't be made: " + problem, problem);
+                    DIRECTORY + "=" + directory + " can't be created: " + problem, problem);
         }
     }
 }

@@ -87,7 +87,7 @@ final class FunctionThreads extends ThreadGroup {
             log.accept(
                     "function "
                             + functionName
-                            + " left threads behind, which hold their memory until they end: "
+                            + " left threads behind, which hold their memory until they exit: "
                             + left.stream().map(Thread::getName).toList());
         }
         left.forEach(Thread::interrupt);

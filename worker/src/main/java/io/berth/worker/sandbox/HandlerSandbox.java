@@ -164,7 +164,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
 
     /** From any thread: one of the function's has called {@link System#exit}. */
     synchronized void exited(final Thread caller) {
-        log.accept("function " + spec.name() + " called System.exit, which ends this worker");
+        log.accept("function " + spec.name() + " called System.exit, which stops this worker");
         for (final Slot slot : slots) {
             if (slot.thread != caller) {
                 continue; // its run may go on
@@ -208,7 +208,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
                 initialised.close();
             }
         } catch (final Throwable problem) {
-            log.accept(spec + " did not close well: " + describe(problem));
+            log.accept(spec + " failed to close: " + describe(problem));
         }
         try {
             if (loader != null) {
@@ -361,7 +361,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
                     thrown == null ? "" : thrown.getClass().getName(),
                     output.end(run, 0));
             if (isOutOfMemory) { // what the function holds goes with its sandbox only
-                log.accept("function " + spec.name() + " ran out of memory; its sandbox ends");
+                log.accept("function " + spec.name() + " ran out of memory; stopping its sandbox");
                 lastRuns.add(run);
                 stop();
             } else {

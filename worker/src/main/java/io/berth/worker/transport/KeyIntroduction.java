@@ -227,7 +227,7 @@ public final class KeyIntroduction implements ClusterLinkHandler {
         if (finding != KeyFinding.MISSING && finding != KeyFinding.DIFFERENT) {
             if (isRefused) {
                 isRefused = false;
-                refusals.accept("the nodes have the key of this worker now");
+                refusals.accept("the nodes now have this worker's key");
             }
             if (!isIntroduced) {
                 introduced(nowNs);

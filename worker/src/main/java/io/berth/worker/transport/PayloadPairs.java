@@ -132,7 +132,7 @@ final class PayloadPairs implements AutoCloseable {
         }
         if (oldest != null) {
             evictions++;
-            oldest.image.reject("too many callers: the least recently used makes room");
+            oldest.image.reject("too many callers: closing the least recently used connection");
             remove(oldest);
         }
     }

@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A worker whose host breaks and is repaired. Each test has a sandbox directory of its own. */
 @Tag("long")
 class HostFaultTest extends RealProcesses {
-    private static final String RECOVERED =
-            "the fault of the host is over: sandboxes can start again";
+    private static final String RECOVERED = "the host fault has cleared: sandboxes can start again";
 
     private final List<String> log = new CopyOnWriteArrayList<>();
     private Path sandboxes;

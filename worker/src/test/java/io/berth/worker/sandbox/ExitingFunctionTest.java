@@ -54,7 +54,7 @@ class ExitingFunctionTest {
             assertTrue(process.waitFor(60, TimeUnit.SECONDS));
             assertEquals(
                     List.of(
-                            "function exits called System.exit, which ends this worker",
+                            "function exits called System.exit, which stops this worker",
                             "10 false the function called System.exit, which ended its worker",
                             "stopped"),
                     output.lines().toList());

@@ -94,7 +94,7 @@ class KeyIntroductionTest {
         assertEquals(
                 List.of(
                         "keys",
-                        "refused: the cell does not know this key: an operator lets it in with"
+                        "refused: the cluster does not know this key: an operator can authorise it with"
                                 + " 'berth keys add w "
                                 + pair.publicKey()
                                 + " --role worker'",
