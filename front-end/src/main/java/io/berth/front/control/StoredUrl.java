@@ -17,16 +17,24 @@ public final class StoredUrl {
     private final Documents documents;
     private final StoredFunction function;
 
-    /**
-     * @param alias null for the function itself.
-     */
-    public StoredUrl(final CodeClient nodes, final FunctionVersions read, final String alias) {
+    /** Reads the URL of the function itself. */
+    public StoredUrl(final CodeClient nodes, final FunctionVersions read) {
         documents = new Documents(nodes);
         function =
                 StoredFunction.of(
-                        new FunctionName(read.tenant(), Caller.DEFAULT_REGION, read.name(), alias),
+                        new FunctionName(read.tenant(), Caller.DEFAULT_REGION, read.name(), null),
                         read,
                         documents.notes(read));
+    }
+
+    private StoredUrl(final Documents documents, final StoredFunction function) {
+        this.documents = documents;
+        this.function = function;
+    }
+
+    /** Returns the URL of an alias of the same function; for null, that of the function. */
+    public StoredUrl of(final String alias) {
+        return new StoredUrl(documents, function.as(alias));
     }
 
     public boolean exists() {

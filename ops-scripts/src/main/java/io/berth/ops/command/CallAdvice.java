@@ -1,13 +1,46 @@
 package io.berth.ops.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.berth.client.protocol.EndReason;
 import io.berth.ops.cell.InvokeTool;
+import io.berth.ops.output.PlainText;
 import io.berth.wire.ResultAttributes;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The next step after a call that did not return. */
 final class CallAdvice {
     private CallAdvice() {}
 
-    /** One line; empty where the answer says it all. */
+    /** Returns the error line for a call that did not return a result. */
+    static String failure(final InvokeTool.Answer answer, final String name) {
+        final String thrown =
+                answer.reason() == EndReason.FUNCTION_ERROR ? thrown(answer.result()) : "";
+        return PlainText.printable(
+                "function "
+                        + name
+                        + (thrown.isEmpty()
+                                ? " did not return a result: " + answer.message()
+                                : " failed: " + thrown));
+    }
+
+    /**
+     * Returns the type and the first line of an error in Lambda's format; empty for other bytes.
+     */
+    static String thrown(final byte[] error) {
+        try {
+            final JsonNode json = new ObjectMapper().readTree(error);
+            return Stream.of("errorType", "errorMessage")
+                    .flatMap(field -> json.path(field).asText("").lines().limit(1))
+                    .collect(Collectors.joining(": "));
+        } catch (final IOException ex) {
+            return "";
+        }
+    }
+
+    /** Returns one line, or an empty string if there is no advice. */
     static String after(final InvokeTool.Answer answer, final String tenant, final String name) {
         return switch (answer.reason()) {
             case START_FAILED -> "what it printed: berth logs " + tenant + "/" + name;

@@ -4,6 +4,8 @@ import io.berth.client.DeployOptions;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
+import io.berth.code.Deployment;
+import io.berth.code.Manifest;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
@@ -24,18 +26,50 @@ final class FunctionUpdate {
 
     private final AdminSession cell;
     private final FunctionSettingsOptions given;
+    private final Function<FunctionInfo, Manifest> manifests;
     private final Output output;
 
+    /**
+     * @param manifests returns null if the manifest of a function cannot be read.
+     */
     FunctionUpdate(
-            final AdminSession cell, final FunctionSettingsOptions given, final Output output) {
+            final AdminSession cell,
+            final FunctionSettingsOptions given,
+            final Function<FunctionInfo, Manifest> manifests,
+            final Output output) {
+        this.manifests = manifests;
         this.cell = cell;
         this.given = given;
         this.output = output;
     }
 
-    /** Replaces all settings; options that were not given get their defaults. */
-    Map<String, Object> create(final FunctionSettings wanted) {
-        return update(wanted.tenant(), wanted.name(), false, before -> wanted);
+    /**
+     * Replaces all settings; options that were not given get their defaults.
+     *
+     * @param keepsCode whether an existing function keeps its code, handler and environment.
+     */
+    Map<String, Object> create(final FunctionSettings wanted, final boolean keepsCode) {
+        return update(
+                wanted.tenant(),
+                wanted.name(),
+                false,
+                before ->
+                        keepsCode && before != null
+                                ? withCodeOf(before.settings(), wanted)
+                                : wanted);
+    }
+
+    private static FunctionSettings withCodeOf(
+            final FunctionSettings current, final FunctionSettings wanted) {
+        final FunctionSettings kept =
+                wanted.with(
+                        s -> {
+                            s.kind = current.kind();
+                            s.code = current.code();
+                        });
+        return current.kind() == SandboxKind.PROCESS
+                ? Checks.valid(() -> Deployment.withRuntimeOf(current, kept))
+                : kept;
     }
 
     /**
@@ -93,23 +127,15 @@ final class FunctionUpdate {
         final PrintStream out = output.out();
         final FunctionInfo now = cell.describeFunction(wanted.tenant(), wanted.name());
         out.println(
-                "function %s/%s has %s %s"
-                        .formatted(
-                                wanted.tenant(),
-                                wanted.name(),
-                                DeploymentCount.wordFor(now),
-                                now.version()));
-        DeploymentCount.explain(now, output);
+                "function %s/%s is at revision %s"
+                        .formatted(wanted.tenant(), wanted.name(), now.version()));
         if (wanted.kind() == SandboxKind.HANDLER && CodeContent.in(wanted.code()).isEmpty()) {
             out.println(
-                    "this version goes by the path of its jar alone: new code needs another"
-                            + " path, or this command where the jar can be read");
+                    "the jar cannot be read on this host, so changes to its content are not detected: give new code a new path");
         }
-        final Map<String, Object> after = Reports.of(now);
         if (before != null) {
-            SettingChanges.between(Reports.of(before), after, SettingChanges.FUNCTION)
-                    .forEach(out::println);
+            FunctionText.changes(before, now, manifests).forEach(out::println);
         }
-        return after;
+        return Reports.of(now);
     }
 }

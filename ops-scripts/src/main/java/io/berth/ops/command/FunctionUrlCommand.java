@@ -55,6 +55,7 @@ final class FunctionUrlCommand extends CellCommand implements ChangesCell {
 
     @Override
     Map<String, ?> ask(final AdminSession cell) {
+        function.resolve(cell);
         cell.checkBookings("a function URL");
         final FunctionVersions owner = cell.ownerOf(function.tenant(), function.name());
         final String alias = owner == null ? null : owner.findQualified(function.name()).name();
@@ -68,11 +69,7 @@ final class FunctionUrlCommand extends CellCommand implements ChangesCell {
                     cell, alias, auth == null ? null : "none".equalsIgnoreCase(auth), output);
         }
         final boolean existed = urls.delete(cell, alias);
-        out.println(
-                (existed ? "deleted the URL of " : "there is no URL for ")
-                        + function.tenant()
-                        + '/'
-                        + function.name());
+        out.println((existed ? "deleted the URL of " : "there is no URL for ") + function.title());
         return Map.of("deleted", existed);
     }
 }

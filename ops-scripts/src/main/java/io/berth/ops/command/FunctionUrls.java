@@ -36,12 +36,26 @@ final class FunctionUrls {
         }
     }
 
-    /** Returns null if the function (alias null) or the alias has no URL. */
-    String describe(final String alias) {
-        final StoredUrl url = find(alias);
-        return url.exists()
-                ? frontEnd + url.path() + (url.isPublic() ? " (public)" : " (needs an access key)")
-                : null;
+    /** Returns the URLs that exist with their auth types, by NAME or NAME:ALIAS. */
+    Map<String, String> describe() {
+        final StoredUrl own = find(null);
+        final Map<String, StoredUrl> all = new LinkedHashMap<>(Map.of(read.name(), own));
+        read.aliases()
+                .forEach(alias -> all.put(read.name() + ':' + alias.name(), own.of(alias.name())));
+        final Map<String, String> texts = new LinkedHashMap<>();
+        all.forEach(
+                (name, url) -> {
+                    if (url.exists()) {
+                        texts.put(
+                                name,
+                                frontEnd
+                                        + url.path()
+                                        + (url.isPublic()
+                                                ? " (public)"
+                                                : " (needs an access key)"));
+                    }
+                });
+        return texts;
     }
 
     /**
@@ -95,7 +109,7 @@ final class FunctionUrls {
         Checks.check(
                 alias == null || Qualifier.isAlias(alias),
                 "a published version cannot have a URL: point an alias at it with 'berth functions alias'");
-        return onNodes("read the URL", () -> new StoredUrl(connection.code(), read, alias));
+        return onNodes("read the URL", () -> new StoredUrl(connection.code(), read).of(alias));
     }
 
     private static void save(final AdminSession cell, final String what, final StoredUrl url) {

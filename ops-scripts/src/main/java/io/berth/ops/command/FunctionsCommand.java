@@ -3,6 +3,7 @@ package io.berth.ops.command;
 import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
+import io.berth.client.FunctionVersions;
 import io.berth.code.BadCode;
 import io.berth.code.Manifest;
 import io.berth.ops.CheckFailed;
@@ -15,12 +16,15 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.NameText;
+import io.berth.wire.Qualifier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,11 +75,20 @@ public final class FunctionsCommand {
 
         @Mixin private FunctionSettingsOptions settings;
 
+        @Option(
+                names = "--synthetic",
+                description = "Replace the code of an existing function with a synthetic function.")
+        private boolean synthetic;
+
         private FunctionChange change;
 
         @Override
         void check() {
             settings.check();
+            Checks.check(
+                    !synthetic || hasNoCode(),
+                    "--synthetic cannot be combined with --code or --handler");
+            function.resolve(connection);
             change =
                     new FunctionChange(
                             FunctionSettings.defaults(function.tenant(), function.name()),
@@ -84,14 +97,24 @@ public final class FunctionsCommand {
                             code,
                             null,
                             output);
-            Names.warnOfSlash(output, function.tenant(), function.name());
+        }
+
+        private boolean hasNoCode() {
+            return code == null && settings.handler() == null;
         }
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             settings.checkLevel(cell);
-            return new FunctionUpdate(cell, settings, output)
-                    .create(change.store(cell, connection));
+            function.warnOfNewMeaning(cell, output);
+            final Map<String, Object> report =
+                    new FunctionUpdate(cell, settings, manifests(connection), output)
+                            .create(change.store(cell, connection), hasNoCode() && !synthetic);
+            if (hasNoCode() && !SandboxKind.SYNTHETIC.name().equals(report.get("kind"))) {
+                output.tell(
+                        "berth: the function keeps its code, handler and environment; --code or --synthetic replaces them");
+            }
+            return report;
         }
 
         @Override
@@ -128,7 +151,8 @@ public final class FunctionsCommand {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
-            return new FunctionUpdate(cell, settings, output)
+            function.resolve(cell);
+            return new FunctionUpdate(cell, settings, manifests(connection), output)
                     .set(function.tenant(), function.name(), before -> store(cell, before));
         }
 
@@ -172,7 +196,7 @@ public final class FunctionsCommand {
                 out.println("no functions");
             } else {
                 print(functions);
-                DeploymentCount.explainColumn(functions, output);
+
                 functions.stream()
                         .map(function -> function.settings().tenant())
                         .distinct()
@@ -195,7 +219,7 @@ public final class FunctionsCommand {
             TextTable.of(functions)
                     .column("TENANT", function -> function.settings().tenant())
                     .column("FUNCTION", function -> function.settings().name())
-                    .column("VERSION", FunctionInfo::version)
+                    .column("REVISION", FunctionInfo::version)
                     .column("KIND", function -> function.settings().kind())
                     .column("MEMORY MB", function -> function.settings().memoryMb())
                     .column(
@@ -237,21 +261,54 @@ public final class FunctionsCommand {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
+            function.resolve(cell);
             final FunctionInfo found = cell.describeFunction(function.tenant(), function.name());
             final Map<String, Object> report = withManifest(found);
             final RejectReason cause = waitCause(cell, found);
             if (cause != RejectReason.NONE) {
                 report.put("queuedFor", cause.name());
             }
-            show(DeploymentCount.forPeople(found, report));
+            FunctionText.print(report, out);
             if (Reports.meaning(cause) != null) {
                 out.println(Reports.meaning(cause));
             }
-            DeploymentCount.explain(found, output);
+
             if (found.bookings() != null && found.bookings().held() > 0) {
                 out.println(Reports.AS_LAST_TOLD);
             }
+            if (found.bookings() != null) {
+                try {
+                    printVersionsAndUrls(cell);
+                } catch (final CheckFailed ex) {
+                    output.tell("berth: " + ex.getMessage());
+                }
+            }
             return report;
+        }
+
+        private void printVersionsAndUrls(final AdminSession cell) {
+            if (cell.ownerOf(function.tenant(), function.name()) != null) {
+                return;
+            }
+            final FunctionVersions read = cell.versions(function.tenant(), function.name());
+            out.printf("%nVersions and aliases%n");
+            FunctionText.row(
+                    "versions",
+                    read.versions().stream().map(Qualifier::name).collect(Collectors.joining(", ")),
+                    out);
+            read.aliases()
+                    .forEach(
+                            alias ->
+                                    FunctionText.row(
+                                            "alias " + alias.name(),
+                                            "version " + VersionText.of(alias.route()),
+                                            out));
+            final Map<String, String> urls = new FunctionUrls(connection, read, null).describe();
+            out.printf("%nURLs%n");
+            urls.forEach((name, url) -> FunctionText.row(name, url, out));
+            if (urls.isEmpty()) {
+                out.println("  none; 'berth functions url' creates one");
+            }
         }
 
         /** Bookings come with feature level 2, whose leaders all explain calls. */
@@ -302,14 +359,25 @@ public final class FunctionsCommand {
 
         @Override
         public void run() {
-            final String tenant = function.tenant();
-            final String name = function.name();
+            function.title(); // Rejects an invalid name before connecting.
             nameCell(connection.name());
             try (AdminSession cell = connection.connect()) {
-                cell.deleteFunction(tenant, name);
+                function.resolve(cell);
+                cell.deleteFunction(function.tenant(), function.name());
             }
-            out.println("function " + tenant + "/" + name + " is deleted");
+            out.println("function " + function.title() + " is deleted");
         }
+    }
+
+    /** For reports of changes, which do without a manifest that cannot be read: it is null then. */
+    static Function<FunctionInfo, Manifest> manifests(final ConnectOptions connection) {
+        return function -> {
+            try {
+                return manifestOf(function, connection);
+            } catch (final CheckFailed ex) {
+                return null;
+            }
+        };
     }
 
     private static Manifest manifestOf(

@@ -99,6 +99,7 @@ public final class InvokeCommand extends ReportingCommand {
                 priority >= 0 && priority <= LAST_CLASS,
                 "--priority is 0, 1 or 2, not " + priority);
         final byte[] bytes = payloadBytes();
+        function.resolve(connection);
         final InvokeTool tool = new InvokeTool(connection.ingress(), connection.timeout());
         if (logs) {
             tool.withLogTail();
@@ -135,7 +136,7 @@ public final class InvokeCommand extends ReportingCommand {
                     "--deadline lets this command wait longer; the function's --timeout does not");
         }
         if (!answer.returned()) {
-            throw new CheckFailed("the function did not return: " + answer.message());
+            throw new CheckFailed(CallAdvice.failure(answer, function.name()));
         }
     }
 

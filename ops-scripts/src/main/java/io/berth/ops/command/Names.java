@@ -17,17 +17,6 @@ final class Names {
         return name;
     }
 
-    /** A name may have a '/', but more often a tenant was meant. */
-    static void warnOfSlash(final Output output, final String tenant, final String name) {
-        final String[] parts = name.split("/", 2);
-        if (parts.length == 2 && !parts[0].isEmpty() && !parts[1].isEmpty()) {
-            output.err()
-                    .printf(
-                            "berth: this is function '%s' of tenant %s; for one of tenant %s give '%s --tenant %3$s'%n",
-                            name, tenant, parts[0], parts[1]);
-        }
-    }
-
     static void warnOfTenant(final Output output, final String name) {
         warn(output, "tenant", name, NameText.tenantFault(name));
     }

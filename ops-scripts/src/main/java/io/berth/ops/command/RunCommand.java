@@ -11,8 +11,8 @@ import io.berth.ops.cell.InvokeTool;
 import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.code.ChangeWatch;
+import io.berth.ops.logs.LogText;
 import io.berth.ops.output.Errors;
-import io.berth.ops.output.PlainText;
 import io.berth.wire.NameText;
 import io.berth.wire.PayloadLimits;
 import java.nio.charset.StandardCharsets;
@@ -72,11 +72,7 @@ public final class RunCommand extends ReportingCommand {
             description = "Of the function (default: that of the directory or file).")
     private String name;
 
-    @Option(
-            names = "--tenant",
-            paramLabel = "TENANT",
-            defaultValue = "default",
-            description = "Account that owns it (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--tenant", paramLabel = "TENANT", description = FunctionOptions.TENANT_HELP)
     private String tenant;
 
     @Option(
@@ -91,6 +87,7 @@ public final class RunCommand extends ReportingCommand {
 
     @Mixin private ConnectOptions connection;
 
+    private FunctionOptions function;
     private Output aside;
     private boolean hasCell;
 
@@ -105,15 +102,18 @@ public final class RunCommand extends ReportingCommand {
                 Files.exists(code),
                 code
                         + ": no such file or directory; a function that is deployed is called by 'berth invoke'");
-        name = Names.check("--name", name == null ? nameOf(code) : name);
-        Names.check("--tenant", tenant);
-        Names.warnOfSlash(output, tenant, name);
+        function = new FunctionOptions(tenant, name == null ? nameOf(code) : name);
+        function.title(); // Rejects an invalid name before anything starts.
         aside = new Output(output.err(), output.err());
         if (!connection.isGiven()) {
             // A trial must not replace a function of a cell that only a variable names.
             connection.typedOnly();
         }
         try (Cleanup last = new Cleanup("berth-run-end", this::tellOfCell)) {
+            if (function.hasTenantPrefix()) {
+                startWhatIsMissing();
+                function.resolve(connection);
+            }
             if (watch) {
                 runOnEachChange();
             } else {
@@ -161,7 +161,7 @@ public final class RunCommand extends ReportingCommand {
         final FunctionSettings wanted;
         try (FunctionChange change =
                 new FunctionChange(
-                        FunctionSettings.defaults(tenant, name),
+                        FunctionSettings.defaults(function.tenant(), function.name()),
                         settings,
                         process,
                         code,
@@ -171,10 +171,15 @@ public final class RunCommand extends ReportingCommand {
             try (AdminSession cell = connection.connect()) {
                 settings.checkLevel(cell);
                 wanted = change.store(cell, connection);
-                new FunctionUpdate(cell, settings, aside).create(wanted);
+                function.warnOfNewMeaning(cell, output);
+                new FunctionUpdate(cell, settings, FunctionsCommand.manifests(connection), aside)
+                        .create(wanted, false);
                 if (url) {
                     writeJson(
-                            new FunctionUrls(connection, cell.versions(tenant, name), null)
+                            new FunctionUrls(
+                                            connection,
+                                            cell.versions(function.tenant(), function.name()),
+                                            null)
                                     .ensure(cell, null, null, output));
                     return;
                 }
@@ -208,8 +213,12 @@ public final class RunCommand extends ReportingCommand {
         final InvokeTool.Answer answer =
                 new InvokeTool(connection.ingress(), connection.timeout())
                         .withLogTail()
-                        .invoke(tenant, name, bytes, deadline, false, 1);
-        output.tell(answer.logTail());
+                        .invoke(function.tenant(), function.name(), bytes, deadline, false, 1);
+        answer.logTail()
+                .lines()
+                .map(new LogText()::shorten)
+                .filter(Objects::nonNull)
+                .forEach(output::tell);
         if (answer.result().length > 0) {
             out.writeBytes(answer.result());
             Checks.resultWritten(out);
@@ -221,11 +230,10 @@ public final class RunCommand extends ReportingCommand {
             output.tell(
                     "a worker has the runtimes that its host had when it started: install python3 or node, and start it again; 'berth workers list' shows its labels");
         }
-        output.tell(CallAdvice.after(answer, tenant, name));
+        output.tell(CallAdvice.after(answer, function.tenant(), function.name()));
         writeJson(answer.toMap());
         if (!answer.returned()) {
-            throw new CheckFailed(
-                    "the function did not return: " + PlainText.printable(answer.message()));
+            throw new CheckFailed(CallAdvice.failure(answer, function.name()));
         }
     }
 

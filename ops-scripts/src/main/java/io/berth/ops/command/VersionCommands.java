@@ -3,12 +3,12 @@ package io.berth.ops.command;
 import io.berth.client.AdminException;
 import io.berth.client.AdminReply;
 import io.berth.client.AdminVersions;
+import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.TenantInfo;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cell.Reports;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
@@ -57,6 +57,7 @@ final class VersionCommands {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
+            function.resolve(cell);
             final FunctionVersions before = read(cell, function);
             if (alias != null) {
                 checkRoomForAlias(cell, before, alias);
@@ -109,6 +110,7 @@ final class VersionCommands {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
+            function.resolve(cell);
             final FunctionVersions read = read(cell, function);
             TextTable.of(Stream.concat(read.versions().stream(), read.aliases().stream()).toList())
                     .column("NAME", one -> read.name() + ':' + one.name())
@@ -159,6 +161,7 @@ final class VersionCommands {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
+            function.resolve(cell);
             if (route != null && provisioned != null) {
                 changeBoth(cell, read(cell, function));
             } else if (route != null) {
@@ -270,6 +273,7 @@ final class VersionCommands {
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
+            function.resolve(cell);
             final FunctionVersions owner =
                     alias == null ? cell.ownerOf(function.tenant(), function.name()) : null;
             final FunctionVersions read = owner == null ? read(cell, function) : owner;
@@ -312,17 +316,16 @@ final class VersionCommands {
                             : cell.describeFunction(read.tenant(), read.nameOf(to))
                                     .settings()
                                     .code());
-            final Map<String, Object> before =
-                    Reports.of(cell.describeFunction(read.tenant(), read.name()));
+            final FunctionInfo before = cell.describeFunction(read.tenant(), read.name());
             cell.changeVersions("roll back " + title(read), it -> it.rollBack(read, target));
             out.println(
                     title(read)
                             + " runs what "
                             + (to == null ? "it ran before" : read.nameOf(to) + " runs"));
-            SettingChanges.between(
+            FunctionText.changes(
                             before,
-                            Reports.of(cell.describeFunction(read.tenant(), read.name())),
-                            SettingChanges.FUNCTION)
+                            cell.describeFunction(read.tenant(), read.name()),
+                            FunctionsCommand.manifests(connection))
                     .forEach(out::println);
         }
 

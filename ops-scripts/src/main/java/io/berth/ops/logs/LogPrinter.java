@@ -15,6 +15,7 @@ public final class LogPrinter {
 
     private final Output output;
     private final boolean isTextOnly;
+    private final LogText shortener = new LogText();
     private Set<String> missing = Set.of();
 
     public LogPrinter(final Output output, final boolean isTextOnly) {
@@ -24,7 +25,7 @@ public final class LogPrinter {
 
     /** A worker is named when it begins to be missing. */
     public void print(final LogPage page) {
-        page.lines().forEach(line -> output.out().println(PlainText.printable(format(line))));
+        page.lines().forEach(this::print);
         page.unanswered()
                 .forEach(
                         (worker, reason) -> {
@@ -40,16 +41,29 @@ public final class LogPrinter {
         output.err().println("berth: " + PlainText.printable(text));
     }
 
-    private String format(final LogLine line) {
-        final String text = COLOUR.matcher(line.text()).replaceAll("").replace("\t", "    ");
-        return isTextOnly
-                ? text
-                : String.join(
-                        " ",
-                        ProcessLog.time(Instant.ofEpochMilli(line.timeMs())),
-                        line.worker(),
-                        line.function(),
-                        line.requestId().isEmpty() ? "-" : line.requestId(),
-                        text);
+    private void print(final LogLine line) {
+        final String plain = COLOUR.matcher(line.text()).replaceAll("");
+        final String idPrefix = line.requestId() + '\t';
+        final boolean repeatsId = !line.requestId().isEmpty() && plain.startsWith(idPrefix);
+        final String text =
+                isTextOnly
+                        ? plain
+                        : shortener.shorten(repeatsId ? plain.substring(idPrefix.length()) : plain);
+        if (text != null) {
+            output.out()
+                    .println(
+                            PlainText.printable(
+                                    (isTextOnly ? "" : prefix(line)) + text.replace("\t", "    ")));
+        }
+    }
+
+    private static String prefix(final LogLine line) {
+        return String.join(
+                " ",
+                ProcessLog.time(Instant.ofEpochMilli(line.timeMs())),
+                line.worker(),
+                line.function(),
+                line.requestId().isEmpty() ? "-" : line.requestId(),
+                "");
     }
 }

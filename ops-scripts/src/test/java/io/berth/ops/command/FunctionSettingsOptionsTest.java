@@ -141,22 +141,23 @@ class FunctionSettingsOptionsTest {
         new FunctionUpdate(
                         cell,
                         given("--memory", "256"),
+                        function -> null,
                         new Output(new PrintStream(out, true, StandardCharsets.UTF_8), System.err))
-                .create(wanted);
+                .create(wanted, false);
 
         assertEquals(
                 List.of(
-                        "function shop/cart has version 2",
+                        "function shop/cart is at revision 2",
                         "changed: kind is SYNTHETIC, was HANDLER",
                         "changed: code is none, was /a.jar#a.B",
-                        "changed: timeoutMs is 30000, was 1",
-                        "changed: keepAliveMs is 600000, was 2",
-                        "changed: expectedStartUpMs is 250, was 3",
-                        "changed: memoryMb is 256, was 512",
-                        "changed: reservedConcurrency is none, was 50",
-                        "changed: maxQueued is 1000, was 7",
-                        "changed: provisionedRequested is 0, was 3",
-                        "changed: scaleUpSize is none, was 4",
+                        "changed: memory is 256 MB, was 512 MB",
+                        "changed: timeout is 30s, was 1ms",
+                        "changed: keep-alive is 10m, was 2ms",
+                        "changed: expected start-up is 250ms, was 3ms",
+                        "changed: reserved concurrency is none, was 50",
+                        "changed: provisioned concurrency is 0, was 3",
+                        "changed: queue limit is 1000, was 7",
+                        "changed: scale-up limit is none, was 4",
                         "changed: labels is none, was gpu"),
                 out.toString(StandardCharsets.UTF_8).lines().toList());
     }
@@ -196,7 +197,7 @@ class FunctionSettingsOptionsTest {
         final PrintStream quiet =
                 new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
 
-        new FunctionUpdate(cell, given, new Output(quiet, quiet))
+        new FunctionUpdate(cell, given, function -> null, new Output(quiet, quiet))
                 .set("shop", "cart", before -> given.laidOn(before.settings()));
 
         assertEquals(
@@ -207,6 +208,52 @@ class FunctionSettingsOptionsTest {
                                     s.memoryMb = 256;
                                 }),
                         new DeployOptions(4, null, false)),
+                deployed);
+    }
+
+    @Test
+    void shouldKeepCodeAndRuntimeLabelWhenCreatedAgainWithoutCode() {
+        final FunctionSettings stored =
+                STORED.with(
+                        s -> {
+                            s.kind = SandboxKind.PROCESS;
+                            s.code = "a".repeat(64);
+                            s.labels = "gpu,runtime=node";
+                        });
+        final List<FunctionSettings> deployed = new ArrayList<>();
+        final AdminSession cell =
+                new AdminSession(null) {
+                    @Override
+                    public FunctionVersions revisionOf(final String tenant, final String name) {
+                        return null;
+                    }
+
+                    @Override
+                    public FunctionInfo findFunction(final String tenant, final String name) {
+                        return info(stored);
+                    }
+
+                    @Override
+                    public int createFunction(final FunctionSettings settings) {
+                        deployed.add(settings);
+                        return 2;
+                    }
+                };
+        final PrintStream quiet =
+                new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
+        final FunctionSettings defaults = FunctionSettings.defaults("shop", "cart");
+
+        new FunctionUpdate(cell, given(), function -> null, new Output(quiet, quiet))
+                .create(defaults, true);
+
+        assertEquals(
+                List.of(
+                        defaults.with(
+                                s -> {
+                                    s.kind = SandboxKind.PROCESS;
+                                    s.code = stored.code();
+                                    s.labels = "runtime=node";
+                                })),
                 deployed);
     }
 }

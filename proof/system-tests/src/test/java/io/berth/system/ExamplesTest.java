@@ -133,20 +133,34 @@ class ExamplesTest {
                         "{\"title\": \"A b\"}"));
         assertHas(
                 berth("functions update node --env BASE_URL=x://new/ --code", code).out(),
-                "has deployment 2");
+                "is at revision 2");
         final Path report = dir.resolve("node.json");
-        assertHas(result("functions describe node --json", report), "deployment2");
+        assertHas(result("functions describe node --json", report), "revision2");
         assertHas(Files.readString(report), "\"version\"");
         assertHas(berth("functions set node --label", "").out(), "nothing changed");
         assertHas(result("functions describe node"), "labelsruntime=node");
         assertHas(result("invoke node --payload {}"), "x://new/untitled");
-        assertHas(result("functions describe node"), "{BASE_URL=***,TOKEN=***}");
+        assertHas(result("functions describe node"), "environmentBASE_URL=***,TOKEN=***");
         assertHas(
                 berth("functions update node --unset-env BASE_URL").out(),
-                "changed: code with handler and environment is");
-        assertHas(result("functions describe node --show-env"), "{TOKEN=hush}");
-        assertHas(berth("functions create shop/hello").err(), "'hello --tenant shop'");
-        berth("functions describe shop/hello");
+                "changed: variable BASE_URL");
+        assertHas(result("functions describe node --show-env"), "environmentTOKEN=hush");
+        assertHas(berth("functions create default/node --memory 256").err(), "keeps its code");
+        assertHas(result("invoke default/node --payload {}"), "slug:untitled");
+        assertHas(berth("functions create node --synthetic").out(), "kind is SYNTHETIC");
+        assertHas(berth("functions create shop/hello").err(), "'hello' of tenant shop");
+        berth("functions describe hello --tenant shop");
+        berth("functions create shop/hello --tenant default");
+        assertHas(berth("functions delete shop/hello").out(), "default/shop/hello");
+
+        final Said created = berth("functions url shop/hello");
+        assertHas(created.err(), "is public");
+        final String url = created.out().strip();
+        assertHas(url, "/url/shop/hello/");
+        assertEquals(url, result("functions url shop/hello --auth iam"));
+        assertHas(berth("functions describe shop/hello").out(), url + " (needs an access key)");
+        berth("functions url shop/hello --delete");
+        assertHas(result("functions describe shop/hello"), "URLsnone");
     }
 
     @Test

@@ -39,6 +39,8 @@ class OperatorCommandsTest {
                     "functions",
                     "create",
                     "tests/f",
+                    "--tenant",
+                    "default",
                     "--memory",
                     "128",
                     "--dir",

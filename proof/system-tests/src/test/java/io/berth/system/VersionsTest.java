@@ -43,15 +43,15 @@ class VersionsTest {
             throws IOException {
         try (Fleet started = Fleet.start(new LocalClusterContext().nodes(1).workers(1))) {
             fleet = started;
-            berth(0, "create @ --memory 64 --reserved 2", "has version 1");
+            berth(0, "create @ --memory 64 --reserved 2", "is at revision 1");
             berth(1, "rollback @", "nothing to go back to");
             berth(0, "publish @ --alias live", "@:live goes to version 1");
-            berth(0, "set @ --memory 96", "memoryMb is 96");
+            berth(0, "set @ --memory 96", "memory is 96 MB");
             berth(1, "alias @ live 2", "no published version 2");
             berth(0, "publish @", "published as @:2");
             berth(0, "publish @", "has not changed since @:2");
-            berth(0, "list", "VERSION counts deployments");
-            berth(0, "describe @:2", "counts deployments");
+            berth(0, "list", "REVISION");
+            berth(0, "describe @:2", "@:2, revision");
             assertEquals(0, toSecond(100));
             berth(0, "alias @ live 1 2=10%", "1 (90%) and 2 (10%)");
             assertTrue(Await.until(LIMIT, () -> toSecond(20) > 0));
@@ -59,14 +59,14 @@ class VersionsTest {
             assertTrue(Await.until(LIMIT, () -> fleet.status().bookings().laterRuns() > 0));
             berth(1, "delete @:2", "aliases elsewhere: live");
             berth(1, "set @:2 --memory 1", "only 'set --provisioned'");
-            berth(0, "set @:2 --provisioned 1", "provisionedRequested is 1");
+            berth(0, "set @:2 --provisioned 1", "provisioned concurrency is 1");
             berth(1, "alias @ live --provisioned 2", "more sandboxes than calls");
             fleet.restartNodes(Signal.TERM);
             berth(0, "versions @", "1 (90%) and 2 (10%)");
             berth(0, "rollback @:live", "goes to version 1");
             assertTrue(Await.until(LIMIT, () -> toSecond(100) == 0));
-            berth(0, "rollback @", "memoryMb is 64, was 96");
-            berth(0, "rollback @ --to 2", "memoryMb is 96, was 64");
+            berth(0, "rollback @", "memory is 64 MB, was 96 MB");
+            berth(0, "rollback @ --to 2", "memory is 96 MB, was 64 MB");
             berth(0, "delete @:2", "is deleted");
             berth(0, "delete @:live", "is deleted");
             assertTrue(Await.until(LIMIT, () -> call().reason() == EndReason.UNKNOWN_FUNCTION));

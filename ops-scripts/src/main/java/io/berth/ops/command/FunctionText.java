@@ -1,0 +1,187 @@
+package io.berth.ops.command;
+
+import io.berth.client.FunctionInfo;
+import io.berth.code.Manifest;
+import io.berth.ops.cell.Reports;
+import io.berth.ops.output.PlainText;
+import io.berth.ops.output.ReportText;
+import io.berth.schemas.protocol.SandboxKind;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** A function's settings and state as text for people. The keys are those of its JSON report. */
+final class FunctionText {
+    private static final int DIGEST_DIGITS = 12;
+
+    private record Field(String key, String label) {}
+
+    private static final List<Field> CODE =
+            List.of(
+                    new Field("kind", "kind"),
+                    new Field("code", "code"),
+                    new Field("content", "jar digest"));
+    private static final List<Field> MANIFEST =
+            List.of(
+                    new Field("runtime", "runtime"),
+                    new Field("handler", "handler"),
+                    new Field("archiveBytes", "size (zipped)"),
+                    new Field("environment", "environment"));
+    private static final List<Field> LIMITS =
+            List.of(
+                    new Field("memoryMb", "memory"),
+                    new Field("timeoutMs", "timeout"),
+                    new Field("keepAliveMs", "keep-alive"),
+                    new Field("expectedStartUpMs", "expected start-up"),
+                    new Field("perSandbox", "calls per sandbox"),
+                    new Field("reservedConcurrency", "reserved concurrency"),
+                    new Field("provisionedRequested", "provisioned concurrency"),
+                    new Field("maxQueued", "queue limit"),
+                    new Field("scaleUpSize", "scale-up limit"),
+                    new Field("labels", "labels"),
+                    new Field("bookings", "bookings"),
+                    new Field("bookingsAllowed", "bookings allowed"));
+    private static final List<Field> STATE =
+            List.of(
+                    new Field("inFlight", "calls in flight"),
+                    new Field("queued", "calls queued"),
+                    new Field("queuedFor", "reason for queueing"),
+                    new Field("spillOvers", "spillover calls"),
+                    new Field("scaleUpTokens", "scale-up starts left"),
+                    new Field("startProblem", "start failure"));
+
+    private FunctionText() {}
+
+    /** Prints the sections on code, limits and state. */
+    static void print(final Map<String, Object> report, final PrintStream out) {
+        out.println(
+                "function %s/%s, revision %s"
+                        .formatted(
+                                report.get("tenant"), report.get("name"), report.get("version")));
+        out.printf("%nCode%n");
+        Stream.concat(CODE.stream(), MANIFEST.stream())
+                .filter(field -> !"".equals(report.get(field.key)))
+                .forEach(field -> row(field, report, out));
+        out.printf("%nLimits%n");
+        LIMITS.forEach(field -> row(field, report, out));
+        out.printf("%nState%n");
+        row(
+                "sandboxes",
+                "%s idle, %s busy, %s starting"
+                        .formatted(
+                                report.get("sandboxesIdle"),
+                                report.get("sandboxesBusy"),
+                                report.get("sandboxesStarting")),
+                out);
+        row(
+                "provisioned sandboxes",
+                "%s allocated, %s available"
+                        .formatted(
+                                report.get("provisionedAllocated"),
+                                report.get("provisionedAvailable")),
+                out);
+        if (report.containsKey("bookingsHeld")) {
+            row(
+                    "bookings",
+                    "%s held, %s running"
+                            .formatted(report.get("bookingsHeld"), report.get("bookingsRunning")),
+                    out);
+        }
+        STATE.forEach(field -> row(field, report, out));
+    }
+
+    static void row(final String label, final String value, final PrintStream out) {
+        out.printf("  %-24s %s%n", label, PlainText.printable(value));
+    }
+
+    private static void row(
+            final Field field, final Map<String, Object> report, final PrintStream out) {
+        if (report.containsKey(field.key)) {
+            row(field.label, value(field.key, report), out);
+        }
+    }
+
+    /**
+     * Returns a line for each setting that differs, or "nothing changed".
+     *
+     * @param manifests returns null if the manifest of a function cannot be read.
+     */
+    static List<String> changes(
+            final FunctionInfo before,
+            final FunctionInfo after,
+            final Function<FunctionInfo, Manifest> manifests) {
+        final Map<String, Object> was = Reports.of(before);
+        final Map<String, Object> is = Reports.of(after);
+        final boolean areProcesses =
+                Stream.of(before, after)
+                        .allMatch(one -> one.settings().kind() == SandboxKind.PROCESS);
+        final List<String> lines = new ArrayList<>();
+        Stream.concat(CODE.stream(), LIMITS.stream())
+                .filter(field -> !Objects.equals(was.get(field.key), is.get(field.key)))
+                .map(
+                        field ->
+                                areProcesses && "code".equals(field.key)
+                                        ? changedParts(
+                                                manifests.apply(before), manifests.apply(after))
+                                        : "%s is %s, was %s"
+                                                .formatted(
+                                                        field.label,
+                                                        value(field.key, is),
+                                                        value(field.key, was)))
+                .forEach(change -> lines.add("changed: " + change));
+        return lines.isEmpty() ? List.of("nothing changed") : lines;
+    }
+
+    /** Names variables without their values, which may be secrets. */
+    static String changedParts(final Manifest before, final Manifest after) {
+        if (before == null || after == null) {
+            return "code, handler or environment";
+        }
+        final List<String> parts = new ArrayList<>();
+        if (!before.archive().equals(after.archive())) {
+            parts.add("code");
+        }
+        if (before.runtime() != after.runtime()) {
+            parts.add("runtime");
+        }
+        if (!before.handler().equals(after.handler())) {
+            parts.add("handler");
+        }
+        Stream.concat(before.environment().keySet().stream(), after.environment().keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(
+                        name ->
+                                !Objects.equals(
+                                        before.environment().get(name),
+                                        after.environment().get(name)))
+                .forEach(name -> parts.add("variable " + name));
+        return parts.isEmpty()
+                ? "settings that were made through the Lambda API"
+                : String.join(", ", parts);
+    }
+
+    private static String value(final String key, final Map<String, Object> report) {
+        final Object value = report.get(key);
+        if (value == null || "".equals(value) || Map.of().equals(value)) {
+            return "none";
+        }
+        final String text = ReportText.of(value);
+        return switch (key) {
+            case "memoryMb" -> text + " MB";
+            case "archiveBytes" -> PlainText.number((Long) value / 1e3) + " kB";
+            case "timeoutMs", "keepAliveMs", "expectedStartUpMs" ->
+                    DurationConverter.format(Duration.ofNanos(Math.round((Double) value * 1e6)));
+            case "environment" -> text.substring(1, text.length() - 1);
+            case "bookingsAllowed" -> (Boolean) value ? "yes" : "no";
+            case "code", "content" ->
+                    text.matches("[0-9a-f]{64}") ? text.substring(0, DIGEST_DIGITS) : text;
+            default -> text;
+        };
+    }
+}
