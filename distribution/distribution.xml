@@ -27,9 +27,36 @@
       <includes>
         <include>LICENSE</include>
         <include>NOTICE</include>
+        <!-- The pages outside docs that the manual links to. -->
+        <include>README.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>client/README.md</include>
+        <include>sbe-schemas/README.md</include>
+        <include>worker/README.md</include>
       </includes>
       <outputDirectory>.</outputDirectory>
       <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../examples</directory>
+      <excludes>
+        <exclude>shell/**</exclude>
+        <exclude>**/target/**</exclude>
+        <exclude>**/node_modules/**</exclude>
+        <exclude>**/__pycache__/**</exclude>
+        <exclude>**/.*/**</exclude>
+      </excludes>
+      <outputDirectory>examples</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../examples/shell</directory>
+      <includes>
+        <include>bootstrap</include>
+        <include>*.sh</include>
+      </includes>
+      <outputDirectory>examples/shell</outputDirectory>
+      <fileMode>0755</fileMode>
     </fileSet>
   </fileSets>
   <dependencySets>

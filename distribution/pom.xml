@@ -19,7 +19,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- ops-scripts/target/berth-<version>.tar.gz with bin, conf, docs, lib, and lib/proof that one may delete. -->
+        <!-- ops-scripts/target/berth-<version>.tar.gz with bin, conf, docs, examples, lib, and lib/proof that one may delete. -->
         <artifactId>maven-assembly-plugin</artifactId>
         <configuration>
           <descriptors><descriptor>distribution.xml</descriptor></descriptors>
@@ -87,8 +87,10 @@
                   <mapper><type>perm</type><prefix>/lib/systemd/system</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>
-                  <type>directory</type><src>${project.basedir}/../docs</src>
-                  <mapper><type>perm</type><prefix>/usr/share/doc/berth</prefix><filemode>644</filemode></mapper>
+                  <!-- The layout of the repository, so that relative links work. -->
+                  <type>archive</type><src>${project.basedir}/../ops-scripts/target/berth-${project.version}.tar.gz</src>
+                  <includes>**/*.md,*/docs/**/*.*,*/examples/**/*.*,*/examples/shell/bootstrap</includes>
+                  <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/doc/berth</prefix></mapper>
                 </data>
                 <data>
                   <type>file</type><src>${project.basedir}/../NOTICE</src>

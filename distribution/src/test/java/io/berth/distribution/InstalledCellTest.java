@@ -163,7 +163,7 @@ class InstalledCellTest {
                                 query.replace("$cell", "prod").replace("$__rate_interval", "1m")));
         rules.forEach(query -> awaitSeries("(" + query + ") or vector(1)"));
         final String documented =
-                Files.readString(directory.resolve("usr/share/doc/berth/monitoring.md"));
+                Files.readString(directory.resolve("usr/share/doc/berth/docs/monitoring.md"));
         METRIC.matcher(rules + documented)
                 .results()
                 .map(name -> name.group())

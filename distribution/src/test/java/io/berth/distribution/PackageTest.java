@@ -47,7 +47,8 @@ class PackageTest {
         }
         assertEquals(
                 alerts(directory.resolve("usr/share/berth/monitoring/alerts.yml")), alerts(tests));
-        assertEquals(alerts(tests), alerts(directory.resolve("usr/share/doc/berth/monitoring.md")));
+        assertEquals(
+                alerts(tests), alerts(directory.resolve("usr/share/doc/berth/docs/monitoring.md")));
     }
 
     private static Set<String> alerts(final Path file) throws IOException {
@@ -56,6 +57,17 @@ class PackageTest {
                 .results()
                 .map(found -> found.group())
                 .collect(Collectors.toSet());
+    }
+
+    @Test
+    void shouldShipThePagesAndExamplesThatTheManualLinksTo() throws Exception {
+        try (Installation host = new Installation(directory)) {
+            host.type(
+                    0,
+                    "cd usr/share/doc/berth && ls README.md CONTRIBUTING.md docs/tutorial.md"
+                            + " client/README.md sbe-schemas/README.md worker/README.md"
+                            + " examples/README.md && test -x examples/shell/bootstrap");
+        }
     }
 
     @Test

@@ -27,6 +27,11 @@ class LinksTest {
     private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\"");
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+(?:[A-Z][a-z0-9]+)+)\\b");
 
+    /** The documents that distribution.xml puts into the archive and the package. */
+    private static final Pattern SHIPPED =
+            Pattern.compile(
+                    "(docs|examples)(/.*)?|CONTRIBUTING.md|((client|sbe-schemas|worker)/)?README.md");
+
     @Test
     void shouldLeadSomewhereFromEveryPage() throws IOException, InterruptedException {
         final List<String> pages =
@@ -44,6 +49,8 @@ class LinksTest {
                 if (!Files.exists(file)
                         || !link.group(2).isEmpty() && !anchors(file).contains(link.group(2))) {
                     broken.add(page + ": " + link.group());
+                } else if (isShipped(path) && !isShipped(file)) {
+                    broken.add(page + ": " + link.group() + " is not in the package");
                 }
             }
         }
@@ -61,6 +68,10 @@ class LinksTest {
                 CLASS.matcher(map).results().map(name -> name.group(1)).distinct().toList();
         assertTrue(named.contains("IngressAdapter"), "nothing to look at");
         assertEquals(List.of(), named.stream().filter(name -> !classes.contains(name)).toList());
+    }
+
+    private static boolean isShipped(final Path file) {
+        return SHIPPED.matcher(ROOT.relativize(file).toString()).matches();
     }
 
     /** Headings as GitHub names them, and anchors that a page sets itself. */
