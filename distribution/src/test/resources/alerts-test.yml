@@ -12,7 +12,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: critical, cell: bad}
-            exp_annotations: {summary: "No node leads, so nothing is placed. Start the nodes that are down."}
+            exp_annotations: {summary: "The cluster has no leader, so no calls are placed. Start the nodes that are down."}
   - interval: 1m
     input_series:
       - {series: 'up{cell="bad", instance="a", job="berth-node"}', values: '0+0x60'}
@@ -22,7 +22,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, instance: a, job: berth-node}
-            exp_annotations: {summary: "a does not answer. Start it, or replace its host."}
+            exp_annotations: {summary: "a is not responding. Start it, or replace its host."}
   - interval: 1m
     input_series:
       - {series: 'berth_node_ready{cell="bad", instance="a"}', values: '0+0x60'}
@@ -32,7 +32,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, instance: a}
-            exp_annotations: {summary: "a neither leads nor follows without lag. Its /ready says why."}
+            exp_annotations: {summary: "a is neither the leader nor an up-to-date follower. Its /ready endpoint gives the reason."}
   - interval: 1m
     input_series:
       - {series: 'berth_node_commit_position_bytes{cell="bad", instance="a"}', values: '0+5x60'}
@@ -44,7 +44,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, instance: a}
-            exp_annotations: {summary: "a is minutes behind in the log. Look at its disk and network."}
+            exp_annotations: {summary: "a is minutes behind in the Raft log. Check its disk and network."}
   - interval: 1m
     input_series:
       - {series: 'berth_node_elections_total{cell="bad", instance="a"}', values: '0+1x60'}
@@ -54,7 +54,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad}
-            exp_annotations: {summary: "The leader changes often. Look for lost packets and short processors."}
+            exp_annotations: {summary: "The leader changes often. Check the nodes for packet loss and CPU starvation."}
   - interval: 1m
     input_series:
       - {series: 'berth_node_disk_level{cell="bad", instance="a"}', values: '1+0x60'}
@@ -64,7 +64,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, instance: a}
-            exp_annotations: {summary: "a is short of disk. Make room."}
+            exp_annotations: {summary: "a is low on disk space. Free up space."}
   - interval: 1m
     input_series:
       - {series: 'berth_node_disk_level{cell="bad", instance="a"}', values: '2+0x60'}
@@ -74,7 +74,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: critical, cell: bad, instance: a}
-            exp_annotations: {summary: "a has calls held back while it leads. Make room on its disk."}
+            exp_annotations: {summary: "a is almost out of disk space, so clients hold back new calls while it is the leader. Free up space."}
   - interval: 1m
     input_series:
       - {series: 'berth_node_state_went_back{cell="bad", instance="a"}', values: '0+0x60'}
@@ -86,7 +86,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: critical, cell: bad}
-            exp_annotations: {summary: "The state was restored or went back. See berth cluster status."}
+            exp_annotations: {summary: "The cluster's state was restored or has regressed. See berth cluster status."}
   - interval: 1m
     input_series:
       - {series: 'berth_node_internal_errors_total{cell="bad", instance="a"}', values: '1+0x60'}
@@ -96,7 +96,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: critical, cell: bad, instance: a}
-            exp_annotations: {summary: "a met a fault in the program. Keep its log and report it."}
+            exp_annotations: {summary: "a had an internal error. Keep its log and report the bug."}
   - interval: 1m
     input_series:
       - {series: 'berth_node_backup_timestamp_seconds{cell="bad", instance="a"}', values: '0+0x60'}
@@ -108,7 +108,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, instance: a}
-            exp_annotations: {summary: "a has no recent backup. Its log says why."}
+            exp_annotations: {summary: "a has no recent backup. See its log for the cause."}
   - interval: 1m
     input_series:
       - {series: 'berth_workers{cell="bad", instance="a", state="active"}', values: '0+0x60'}
@@ -118,7 +118,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: critical, cell: bad}
-            exp_annotations: {summary: "No worker takes calls. See berth workers list."}
+            exp_annotations: {summary: "No worker accepts calls. See berth workers list."}
   - interval: 1m
     input_series:
       - {series: 'berth_worker_ready{cell="bad", instance="a"}', values: '0+0x60'}
@@ -138,7 +138,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, instance: a}
-            exp_annotations: {summary: "A run on a ignores its time limit. Mend the function and restart the worker."}
+            exp_annotations: {summary: "An invocation on a keeps running past its timeout. Fix the function and restart the worker."}
   - interval: 1m
     input_series:
       - {series: 'berth_worker_bad_mac_total{cell="bad", instance="a"}', values: '0+1x60'}
@@ -160,7 +160,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad}
-            exp_annotations: {summary: "More than one request is refused for 20 that are placed. See berth top."}
+            exp_annotations: {summary: "The cluster rejects more than one request for every 20 that it places. See berth top."}
   - interval: 1m
     input_series:
       - {series: 'berth_call_wait_seconds_bucket{cell="bad", instance="a", le="1.0"}', values: '0+80x60'}
@@ -174,7 +174,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad}
-            exp_annotations: {summary: "A tenth of the calls waits for more than a second. See berth top."}
+            exp_annotations: {summary: "More than 10 % of calls wait longer than a second. See berth top."}
   - interval: 1m
     input_series:
       - {series: 'berth_calls_ended_total{cell="bad", instance="a", end="lost"}', values: '0+0x58 1 1'}
@@ -184,7 +184,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad}
-            exp_annotations: {summary: "Calls were lost with their worker. Its log says why it ended."}
+            exp_annotations: {summary: "Calls were lost with their worker. See the worker's log for the cause."}
   - interval: 1m
     input_series:
       - {series: 'berth_function_failed_starts{cell="bad", instance="a", tenant="t", function="f"}', values: '3+0x60'}
@@ -194,7 +194,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, tenant: t, function: f}
-            exp_annotations: {summary: "Sandboxes of t/f do not start. See berth functions describe."}
+            exp_annotations: {summary: "Sandboxes of t/f fail to start. See berth functions describe."}
   - interval: 1m
     input_series:
       - {series: 'berth_tenant_in_flight{cell="bad", instance="a", tenant="t"}', values: '95+0x60'}
@@ -206,7 +206,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, tenant: t}
-            exp_annotations: {summary: "Tenant t is near its limit. See berth tenants list."}
+            exp_annotations: {summary: "Tenant t is near its concurrency limit. See berth tenants list."}
   - interval: 1m
     input_series:
       - {series: 'berth_fleet_worker_faulty{cell="bad", instance="a", worker="w1"}', values: '0+0x57 1 1 1'}
@@ -217,7 +217,7 @@ tests:
         eval_time: 60m
         exp_alerts:
           - exp_labels: {severity: warning, cell: bad, worker: w1}
-            exp_annotations: {summary: "Worker w1 cannot start processes. Its log names the fault of its host."}
+            exp_annotations: {summary: "Worker w1 cannot start processes. See its log for the problem on its host."}
   - interval: 1m
     input_series:
       - {series: 'berth_front_file_faulty{instance="a", file="certificate"}', values: '0+0x57 1 1 1'}

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. Critical: calls fail or the state is in doubt. Warning: look today.
+# Alert rules for Prometheus. Critical: calls fail or the state is in doubt. Warning: investigate within a day.
 groups:
   - name: berth
     rules:
@@ -7,58 +7,58 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "No node leads, so nothing is placed. Start the nodes that are down."
+          summary: "The cluster has no leader, so no calls are placed. Start the nodes that are down."
       - alert: BerthProcessDown
         expr: up{job=~"berth-node|berth-worker|berth-front-end"} == 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer. Start it, or replace its host."
+          summary: "{{ $labels.instance }} is not responding. Start it, or replace its host."
       - alert: BerthNodeNotReady
         expr: berth_node_ready == 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} neither leads nor follows without lag. Its /ready says why."
+          summary: "{{ $labels.instance }} is neither the leader nor an up-to-date follower. Its /ready endpoint gives the reason."
       - alert: BerthNodeBehind
         expr: berth_node_commit_position_bytes < on (cell) group_left max by (cell) (berth_node_commit_position_bytes offset 2m)
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} is minutes behind in the log. Look at its disk and network."
+          summary: "{{ $labels.instance }} is minutes behind in the Raft log. Check its disk and network."
       - alert: BerthFrequentElections
         expr: max by (cell) (increase(berth_node_elections_total[15m])) > 5
         labels: {severity: warning}
         annotations:
-          summary: "The leader changes often. Look for lost packets and short processors."
+          summary: "The leader changes often. Check the nodes for packet loss and CPU starvation."
       - alert: BerthDiskShort
         expr: berth_node_disk_level == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} is short of disk. Make room."
+          summary: "{{ $labels.instance }} is low on disk space. Free up space."
       - alert: BerthDiskFull
         expr: berth_node_disk_level == 2
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has calls held back while it leads. Make room on its disk."
+          summary: "{{ $labels.instance }} is almost out of disk space, so clients hold back new calls while it is the leader. Free up space."
       - alert: BerthEpochNeeded
         expr: max by (cell) (berth_node_state_went_back + berth_node_cell_held) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "The state was restored or went back. See berth cluster status."
+          summary: "The cluster's state was restored or has regressed. See berth cluster status."
       - alert: BerthInternalError
         expr: berth_node_internal_errors_total > 0 or berth_worker_double_granted_total > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} met a fault in the program. Keep its log and report it."
+          summary: "{{ $labels.instance }} had an internal error. Keep its log and report the bug."
       - alert: BerthBackupOverdue
         expr: time() - berth_node_backup_timestamp_seconds > 2 * (berth_node_backup_interval_seconds > 0)
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has no recent backup. Its log says why."
+          summary: "{{ $labels.instance }} has no recent backup. See its log for the cause."
       - alert: BerthNodeDamaged
         expr: berth_node_damaged == 1
         for: 2m
@@ -75,7 +75,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "No worker takes calls. See berth workers list."
+          summary: "No worker accepts calls. See berth workers list."
       - alert: BerthWorkerNotReady
         expr: berth_worker_ready == 0
         for: 2m
@@ -87,7 +87,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Worker {{ $labels.worker }} cannot start processes. Its log names the fault of its host."
+          summary: "Worker {{ $labels.worker }} cannot start processes. See its log for the problem on its host."
       - alert: BerthWorkersSaturated
         expr: avg_over_time((sum by (cell) (berth_fleet_cpu_demand_cores) / (sum by (cell) (berth_fleet_cpu_available_cores) > 0))[5m:15s]) > 0.9
         for: 15m
@@ -99,7 +99,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A run on {{ $labels.instance }} ignores its time limit. Mend the function and restart the worker."
+          summary: "An invocation on {{ $labels.instance }} keeps running past its timeout. Fix the function and restart the worker."
       - alert: BerthWrongKeys
         expr: rate(berth_worker_bad_mac_total[5m]) > 0 or rate(berth_node_keys_missing_total[5m]) > 0
         for: 5m
@@ -111,18 +111,18 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "More than one request is refused for 20 that are placed. See berth top."
+          summary: "The cluster rejects more than one request for every 20 that it places. See berth top."
       - alert: BerthCallsWait
         expr: histogram_quantile(0.9, sum by (cell, le) (rate(berth_call_wait_seconds_bucket[5m]))) > 1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "A tenth of the calls waits for more than a second. See berth top."
+          summary: "More than 10 % of calls wait longer than a second. See berth top."
       - alert: BerthCallsLost
         expr: sum by (cell) (increase(berth_calls_ended_total{end="lost"}[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "Calls were lost with their worker. Its log says why it ended."
+          summary: "Calls were lost with their worker. See the worker's log for the cause."
       - alert: BerthFrontEndFileFaulty
         expr: berth_front_file_faulty == 1
         for: 1m
@@ -139,10 +139,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Sandboxes of {{ $labels.tenant }}/{{ $labels.function }} do not start. See berth functions describe."
+          summary: "Sandboxes of {{ $labels.tenant }}/{{ $labels.function }} fail to start. See berth functions describe."
       - alert: BerthTenantNearLimit
         expr: max by (cell, tenant) (berth_tenant_in_flight / berth_tenant_concurrency_limit) > 0.9
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Tenant {{ $labels.tenant }} is near its limit. See berth tenants list."
+          summary: "Tenant {{ $labels.tenant }} is near its concurrency limit. See berth tenants list."

@@ -1,4 +1,4 @@
-# Scrapes one cell. Rules and dashboards need the names of the two jobs and the label "cell".
+# Scrapes one cluster. The alert rules and dashboards depend on the two job names and the label "cell".
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

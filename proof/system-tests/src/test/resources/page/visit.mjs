@@ -91,7 +91,7 @@ async function callsAndReadsLogs() {
   await choose("off");
   await choose("talk");
   await call(`{"say": "${MARKUP} grüßt", "id": [12345678901234567890]}`);
-  await see("#outcome", /Answered in .* version 1/);
+  await see("#outcome", /Succeeded in .* version 1/);
   assert.equal(
     await page.textContent("#result").then((text) => text?.split("\n")[3]),
     "    12345678901234567890",
@@ -125,7 +125,7 @@ async function seesLoad() {
     await see("tr[data-key=talk] .queued", /[12]/);
     await see("tr[data-key=talk] .calls", /^[1-9]/);
     await see("tr[data-key=talk] .slow", /^≤ \d/);
-    await see("#tiles", /mean wait [1-9]/);
+    await see("#tiles", /avg wait [1-9]/);
     await see("#workers .states", /[12] busy/);
     await see("#workers .load", /^CPU load \d/);
     await see("#workers .cores", /of [\d.]+ cores available/);
@@ -159,7 +159,7 @@ async function seesTroubledWorkers() {
     await route.fulfill({ json });
   });
   await page.click("#pause");
-  await see("#problems", "A fault of the host prevents the start of processes on broken.");
+  await see("#problems", "A host problem prevents processes from starting on broken.");
   await page.click("#pause");
   await page.unrouteAll({ behavior: "wait" });
 
@@ -210,7 +210,7 @@ async function outlivesLeaderAndConnection() {
 
   await page.context().setOffline(true);
   await see("#state", "As of");
-  await see("#problems", "The front end does not answer.");
+  await see("#problems", "The front end is not responding.");
   await page.context().setOffline(false);
   await see("#state", "Live");
 

@@ -122,7 +122,7 @@ class InstalledCellTest {
                 berth(0, ran + " --key shop.key"),
                 "of shop/hello",
                 "why this worker +w1",
-                "started for a call that waited");
+                "started for a queued call");
         final String refused = find("explain [\\d.]+", berth(1, "invoke off"));
         assertHas(berth(0, "explain off"), find("[\\d.]+", refused) + " .* FUNCTION_DISABLED");
         assertHas(berth(1, refused + " --key shop.key"), "knows no call");
@@ -183,7 +183,7 @@ class InstalledCellTest {
         assertHas(
                 berth(0, refused),
                 "why refused +FUNCTION_DISABLED, function default/off is disabled");
-        assertHas(berth(0, "top --interval 500ms"), "WRONG +node " + first + " does not answer");
+        assertHas(berth(0, "top --interval 500ms"), "WARN +node " + first + " does not answer");
 
         // Without this one there is no majority: only its script can bring it back.
         final int second = leader();

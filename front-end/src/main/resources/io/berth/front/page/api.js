@@ -47,7 +47,7 @@ export function useTicket(text) {
 
 /** @param {unknown} problem what a request has thrown */
 export function reasonOf(problem) {
-  return problem instanceof Refusal ? problem.message : "The front end does not answer.";
+  return problem instanceof Refusal ? problem.message : "The front end is not responding.";
 }
 
 /**
@@ -63,7 +63,7 @@ async function send(path, options) {
   const response = await fetch(path, { ...options, headers });
   if (!response.ok) {
     const body = await response.json().catch(() => ({}));
-    const message = body.message ?? body.Message ?? `The answer is HTTP ${response.status}.`;
+    const message = body.message ?? body.Message ?? `The response is HTTP ${response.status}.`;
     throw new Refusal(response.status, body.Reason ? `${message} (${body.Reason})` : message);
   }
   return response;

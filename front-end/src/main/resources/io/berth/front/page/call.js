@@ -93,7 +93,7 @@ async function call(name) {
     const took = duration((performance.now() - startMs) * 1e6);
     const version = answer.version === LATEST ? "" : ` · version ${answer.version}`;
     return {
-      outcome: `${answer.hasFailed ? "✗ Function error after" : "✓ Answered in"} ${took}${version}`,
+      outcome: `${answer.hasFailed ? "✗ Function error after" : "✓ Succeeded in"} ${took}${version}`,
       result: readable(answer.body) || "(empty)",
       tail: withoutColours(answer.tail),
     };
@@ -101,7 +101,7 @@ async function call(name) {
     const outcome =
       problem instanceof Refusal
         ? `✗ No result (HTTP ${problem.status})`
-        : "✗ No answer; it may have run";
+        : "✗ No response; it may have run";
     return { outcome, result: reasonOf(problem) };
   }
 }

@@ -11,7 +11,7 @@ function flagOf(one) {
     return "switched off";
   }
   if (one.failedStarts > 0) {
-    return "does not start";
+    return "fails to start";
   }
   if (one.reserved > 0 && one.inFlight >= one.reserved) {
     return "at its limit";
@@ -61,12 +61,12 @@ export function showFacts(one, rates) {
   const facts = one && {
     Kind: one.kind.toLowerCase(),
     Memory: `${number(one.memoryMb)} MB`,
-    "Time limit": duration(one.timeoutNs),
+    Timeout: duration(one.timeoutNs),
     Concurrency: one.reserved < 0 ? "shared" : `${number(one.reserved)} reserved`,
     "Queue limit": number(one.maxQueued),
     Provisioned: number(one.provisioned),
     "Calls per sandbox": number(one.perSandbox),
-    "Mean wait": duration(rates.of(one.name).waitNs),
+    "Average wait": duration(rates.of(one.name).waitNs),
   };
   showRows(find("#facts"), "#fact-row", Object.entries(facts ?? {}), (row, dd, dt) =>
     fill({ dt, dd }, row),

@@ -35,7 +35,7 @@ export function openLogs(name, id = "") {
   call.value = id;
   lastSource = "";
   log.replaceChildren();
-  log.dataset.empty = "Asking the workers…";
+  log.dataset.empty = "Loading logs…";
   fill({ "#log-note": "" });
   refreshLogs();
 }
@@ -80,9 +80,9 @@ function show(page) {
     log.firstElementChild?.remove();
   }
   log.scrollTop = log.scrollHeight;
-  log.dataset.empty = query.call ? "No lines of this call." : "Nothing printed yet.";
+  log.dataset.empty = query.call ? "No logs for this call." : "No logs yet.";
   const notes = Object.entries(page.unanswered).map(
-    ([worker, reason]) => `Worker ${worker} did not answer: ${reason}`,
+    ([worker, reason]) => `Worker ${worker} did not respond: ${reason}`,
   );
   if (page.cut || log.childElementCount === MOST_LINES) {
     notes.push("These are the newest lines. 'berth logs' shows more.");

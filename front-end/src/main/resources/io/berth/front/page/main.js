@@ -33,11 +33,10 @@ function problemsOf(tenant) {
     .map((one) => one.name);
   const faulty = tenant.workers.filter((one) => one.cpu?.faulty).map((one) => one.name);
   return [
-    tenant.workerCount === 0 && "The cell has no worker, so no call can run.",
+    tenant.workerCount === 0 && "The cluster has no workers, so no call can run.",
     away.length > 0 && `No contact with ${away.join(", ")}.`,
-    faulty.length > 0 &&
-      `A fault of the host prevents the start of processes on ${faulty.join(", ")}.`,
-    failing.length > 0 && `Starts of ${failing.join(", ")} fail. A call or the logs say why.`,
+    faulty.length > 0 && `A host problem prevents processes from starting on ${faulty.join(", ")}.`,
+    failing.length > 0 && `Failing to start: ${failing.join(", ")}. See the logs for the cause.`,
   ].filter((text) => text !== false);
 }
 
@@ -60,7 +59,7 @@ function show() {
     "#tenant": overview ? `Tenant ${overview.tenant.name}` : "",
     "#leader":
       overview && !failure
-        ? `Node ${overview.leader} leads · cell of ${overview.nodes} · term ${overview.term}`
+        ? `Leader: node ${overview.leader} · cluster of ${overview.nodes} · term ${overview.term}`
         : "",
     "#function-name": chosen,
     title: [chosen, overview?.tenant.name, "Berth"].filter(Boolean).join(" · "),

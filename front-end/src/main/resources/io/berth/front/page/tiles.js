@@ -25,18 +25,18 @@ export function showTiles(tenant, rates) {
   const all = rates.of();
   const limit = `limit ${number(tenant.limit)} · ${number(tenant.reserved)}\u00a0reserved`;
   const tiles = {
-    "Calls a second": {
+    "Calls per second": {
       value: all.calls,
       format: number,
       detail: `${number(all.cold)}\u00a0cold · ${number(all.refused)}\u00a0refused`,
     },
-    "Mean run time": {
+    "Average duration": {
       value: all.runNs,
       format: duration,
-      detail: all.p99Bucket < 0 ? "no runs" : `p99 ${bound(all.p99Bucket, tenant.boundsNs)}`,
+      detail: all.p99Bucket < 0 ? "no calls" : `p99 ${bound(all.p99Bucket, tenant.boundsNs)}`,
     },
     "In flight": { value: tenant.inFlight, format: number, detail: tenant.limit < 0 ? "" : limit },
-    Queued: { value: tenant.queued, format: number, detail: `mean wait ${duration(all.waitNs)}` },
+    Queued: { value: tenant.queued, format: number, detail: `avg wait ${duration(all.waitNs)}` },
   };
   const atMs = Date.now();
   showRows(

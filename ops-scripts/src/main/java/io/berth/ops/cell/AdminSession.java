@@ -42,12 +42,13 @@ import java.util.function.Supplier;
 public class AdminSession implements AutoCloseable {
     /** Why another version or alias is refused. */
     public static final String TOO_MANY_VERSIONS =
-            "a function has at most %s versions and %s aliases, within the cell's bound of functions: delete some"
+            ("a function has at most %s versions and %s aliases,"
+                            + " which count toward the cluster's function limit: delete some")
                     .formatted(Qualifier.MAX_VERSIONS, Qualifier.MAX_ALIASES);
 
     /** Why more provisioned sandboxes are refused. */
     public static final String PROVISIONED_TOO_HIGH =
-            "all versions together would keep more sandboxes than calls may be in flight";
+            "the provisioned sandboxes of all versions together would exceed the concurrency limit";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -87,7 +88,7 @@ public class AdminSession implements AutoCloseable {
      * @return null below feature level 2, and for a published version or an alias.
      */
     public FunctionVersions revisionOf(final String tenant, final String name) {
-        return asking("ask for the status", client::knowsBookings) && ownerOf(tenant, name) == null
+        return asking("get the status", client::knowsBookings) && ownerOf(tenant, name) == null
                 ? asking("describe function", () -> client.versions().read(tenant, name))
                 : null;
     }
@@ -105,7 +106,7 @@ public class AdminSession implements AutoCloseable {
             final DeployOptions options) {
         final boolean isAtomic =
                 read != null
-                        && asking("ask for the status", client::featureLevel)
+                        && asking("get the status", client::featureLevel)
                                 >= DeployOptions.FEATURE_LEVEL;
         if (read == null) {
             createFunction(settings);
@@ -154,7 +155,7 @@ public class AdminSession implements AutoCloseable {
 
     /** Throws one line where the cell is below the feature level of bookings. */
     public void checkBookings(final String option) {
-        if (!asking("ask for the status", client::knowsBookings)) {
+        if (!asking("get the status", client::knowsBookings)) {
             throw new CheckFailed(option + " needs feature level 2: see berth cluster status");
         }
     }
@@ -211,7 +212,7 @@ public class AdminSession implements AutoCloseable {
         final String why =
                 switch (reply.reason()) {
                     case ALREADY_EXISTS ->
-                            "the function was changed at the same time: look at 'berth functions versions', then try again";
+                            "the function was changed at the same time: check 'berth functions versions', then try again";
                     case TOO_MANY_FUNCTIONS -> TOO_MANY_VERSIONS;
                     case PROVISIONED_TOO_HIGH -> PROVISIONED_TOO_HIGH;
                     default -> null;
@@ -315,7 +316,7 @@ public class AdminSession implements AutoCloseable {
 
     /** The policy in force. */
     public PolicyInfo policy() {
-        return asking("ask for the policy", client::policy);
+        return asking("get the policy", client::policy);
     }
 
     /** Sets the policy. */
@@ -325,7 +326,7 @@ public class AdminSession implements AutoCloseable {
 
     /** Sets the longest payload, in bytes. */
     public void setMaxPayload(final int length) {
-        order("set the longest payload", () -> client.setMaxPayload(length));
+        order("set the maximum payload size", () -> client.setMaxPayload(length));
     }
 
     /** Sets the lease of workers. */
@@ -353,8 +354,8 @@ public class AdminSession implements AutoCloseable {
         final AdminReply reply = asking(what, () -> client.forgetWorker(worker));
         if (reply.reason() == RejectReason.WORKER_ID_IN_USE) {
             throw new UserError(
-                    ("worker %s is still heard of: stop its process, or take it out of use "
-                                    + "with 'berth workers drain'")
+                    ("worker %s is still sending heartbeats: stop its process,"
+                                    + " or take it out of use with 'berth workers drain'")
                             .formatted(worker));
         }
         check(what, reply);
@@ -392,12 +393,12 @@ public class AdminSession implements AutoCloseable {
 
     /** What the leader remembers of a call; null: nothing. */
     public ExplainedCall explain(final CallId id) {
-        return asking("ask about the call", () -> client.explain().ofCall(id));
+        return asking("explain the call", () -> client.explain().ofCall(id));
     }
 
     /** The last calls and refusals of a function; null: there is none of that name. */
     public List<ExplainedCall> explain(final String tenant, final String name) {
-        return asking("ask about the function", () -> client.explain().ofFunction(tenant, name));
+        return asking("explain the function", () -> client.explain().ofFunction(tenant, name));
     }
 
     /** Ends an open invocation. @return whether there was such a one. */
@@ -428,7 +429,7 @@ public class AdminSession implements AutoCloseable {
 
     /** The counts of the state. */
     public CellStatus status() {
-        return asking("ask for the status", client::status);
+        return asking("get the status", client::status);
     }
 
     /** Makes every node publish both digests at one log position. @return the leader's. */
@@ -438,7 +439,7 @@ public class AdminSession implements AutoCloseable {
 
     /** The cell epoch and what speaks against it. */
     public CellEpochInfo cellEpoch() {
-        return asking("ask for the cell epoch", client::cellEpoch);
+        return asking("get the cluster epoch", client::cellEpoch);
     }
 
     /**
@@ -448,7 +449,7 @@ public class AdminSession implements AutoCloseable {
     public CellEpochInfo raiseCellEpoch(
             final int cellEpoch, final Duration settle, final boolean ignoreShown) {
         return asking(
-                "raise the cell epoch",
+                "raise the cluster epoch",
                 () -> client.raiseCellEpoch(cellEpoch, settle, ignoreShown));
     }
 
@@ -480,7 +481,7 @@ public class AdminSession implements AutoCloseable {
             throw new CheckFailed(
                     "cannot "
                             + what
-                            + ": the cell needs a higher feature level, see berth cluster status");
+                            + ": the cluster needs a higher feature level, see berth cluster status");
         }
         if (!reply.isDone()) {
             throw new CheckFailed("cannot " + what + ": " + reply.reason());

@@ -43,7 +43,12 @@ public final class CallStory {
         final Map<String, String> lines = new LinkedHashMap<>();
         lines.put(
                 "call",
-                call.id() + " of " + function + ", came " + duration(call.arrivedAgoNs()) + " ago");
+                call.id()
+                        + " of "
+                        + function
+                        + ", arrived "
+                        + duration(call.arrivedAgoNs())
+                        + " ago");
         lines.put("outcome", outcome());
         if (call.arrival().ahead() >= 0) {
             lines.put("it found", found());
@@ -73,7 +78,7 @@ public final class CallStory {
             lines.put(
                     "placed again",
                     call.placements()
-                            + " placements: its payload did not reach a worker in time, or was refused there");
+                            + " placements: its payload did not reach a worker in time, or the worker rejected it");
         }
         if (call.booking()) {
             lines.put("booking", booking());
@@ -123,7 +128,7 @@ public final class CallStory {
 
     /** What became of it, in one line. */
     public String outcome() {
-        final String when = waitedNs() == 0 ? "at once" : "after " + duration(waitedNs());
+        final String when = waitedNs() == 0 ? "immediately" : "after " + duration(waitedNs());
         if (call.state() == InvocationState.QUEUED) {
             return "has waited for " + duration(waitedNs());
         }
@@ -136,13 +141,13 @@ public final class CallStory {
             return call.state()
                     + " "
                     + when
-                    + " in the queue: its client needed no further booking, left, or cancelled it";
+                    + " in the queue: its client needed no further booking, disconnected, or cancelled it";
         }
         if (call.kind() == PlacementKind.NONE) {
             return call.state()
                     + " "
                     + when
-                    + " in the queue: its caller gave up or left, or it was cancelled";
+                    + " in the queue: its caller timed out or disconnected, or the call was cancelled";
         }
         final String placed =
                 (call.booking() ? "booked " : "placed ")
@@ -158,10 +163,10 @@ public final class CallStory {
             return placed + ", LOST with its worker: it may have run";
         }
         if (call.booking() && call.lastRun() == 0 && call.state() == InvocationState.CANCELLED) {
-            return placed + ", given back unused";
+            return placed + ", released unused";
         }
         if (call.booking() && call.state() == InvocationState.CANCELLED) {
-            return placed + ", the booking is over: its client left, or it was cancelled";
+            return placed + ", the booking is over: its client disconnected, or it was cancelled";
         }
         if (call.booking()) {
             return placed
@@ -212,7 +217,8 @@ public final class CallStory {
                         ? ""
                         : met.reason() + " while it waited: ";
         if (limit() == RejectReason.SANDBOX_EXPECTED) {
-            return prefix + "no sandbox was free for it, one had to start or come free";
+            return prefix
+                    + "no sandbox was free, so the call waited for one to start or become free";
         }
         final String text =
                 EndText.limit(
@@ -241,28 +247,29 @@ public final class CallStory {
     private String whyCold() {
         final ExplainedCall.Arrival then = call.arrival();
         if (then.ahead() < 0) {
-            return "no sandbox was free; the leader does not remember more";
+            return "no sandbox was free; the leader has no further details";
         }
         if (then.idle() > 0) {
-            return "the idle sandboxes went to calls before it, were on saturated workers, or could not serve any more";
+            return "the idle sandboxes went to earlier calls, were on saturated workers,"
+                    + " or were no longer usable";
         }
         if (then.busy() + then.starting() > 0) {
             return "every sandbox of the function was busy or still starting";
         }
         final String last =
-                "the function had no sandbox; the last one went "
+                "the function had no sandbox; the last one was stopped "
                         + duration(then.stoppedAgoNs() - call.arrivedAgoNs())
-                        + " before, ";
+                        + " earlier, ";
         return switch (then.stopCause()) {
-            case IDLE -> last + "idle for longer than it was kept alive";
+            case IDLE -> last + "because it was idle for longer than the keep-alive time";
             case EVICTED -> last + "evicted to make room for another function";
-            case NEW_VERSION -> last + "as the function was deployed anew";
-            case WORKER -> last + "as its worker was lost, drained or relabelled";
-            case START_FAILED -> last + "as it did not start";
+            case NEW_VERSION -> last + "because the function was redeployed";
+            case WORKER -> last + "because its worker was lost, drained or relabelled";
+            case START_FAILED -> last + "because it failed to start";
             case AFTER_RUN ->
-                    last + "after a run: it timed out or broke, or no call was expected soon";
+                    last + "after a run: it timed out or crashed, or no call was expected soon";
             case NONE, SBE_UNKNOWN, NULL_VAL ->
-                    "the function had no sandbox, and the leader remembers none before";
+                    "the function had no sandbox, and the leader has no record of an earlier one";
         };
     }
 
@@ -272,8 +279,8 @@ public final class CallStory {
                 call.askedZone() > LAST_ZONE
                         ? ""
                         : call.askedZone() == call.zone()
-                                ? ", as asked"
-                                : ", none was at hand in zone " + call.askedZone();
+                                ? ", as requested"
+                                : ", no sandbox was available in zone " + call.askedZone();
         return call.workerName() + " (zone " + call.zone() + asked + ")" + why + workerLoad();
     }
 
@@ -285,9 +292,10 @@ public final class CallStory {
             return " had the fullest shared sandbox with a free slot";
         }
         return switch (call.kind()) {
-            case WARM -> " had the idle sandbox that was used last";
-            case COLD -> " had the new sandbox that was ready at its turn";
-            default -> " had the sandbox that was free at its turn";
+            case WARM -> " had the most recently used idle sandbox";
+            case COLD ->
+                    " had the first new sandbox to be ready when the call was next in the queue";
+            default -> " had the first sandbox to be free when the call was next in the queue";
         };
     }
 
@@ -304,23 +312,25 @@ public final class CallStory {
     private String whyStartedThere() {
         final ExplainedCall.Start start = call.start();
         if (start.startCause() == StartCause.NONE) {
-            return "the leader does not remember its start";
+            return "the leader has no record of the sandbox's start";
         }
         final String why =
                 switch (start.startCause()) {
-                    case PROVISIONED -> "as provisioned";
+                    case PROVISIONED -> "for provisioned concurrency";
                     case EXPECTED -> "ahead of an expected call";
                     case REBALANCE ->
                             "in the background, to move the function off an overloaded or slow worker";
-                    default -> "for a call that waited";
+                    default -> "for a queued call";
                 };
         final String rule =
                 start.policy() == PlacementPolicy.LEAST_LOADED
-                        ? "policy least-loaded takes the one with most free memory"
-                        : "policy hybrid takes the zone asked for or with fewest of the function;"
-                                + " of those it draws there, it prefers few of the function, then the "
+                        ? "policy least-loaded picks the one with the most free memory"
+                        : "policy hybrid picks the requested zone,"
+                                + " or the zone with the fewest sandboxes of this function;"
+                                + " among sampled workers there it prefers the fewest sandboxes of this function, then the "
                                 + (start.highLoad() ? "emptiest" : "fullest");
-        return "started %s%s; %s; it had %s MB free and %s of the function's sandboxes, of %s in its zone"
+        return ("started %s%s; %s; the worker had %s MB free and %s of the function's sandboxes,"
+                        + " of %s in its zone")
                 .formatted(
                         why,
                         start.startNs() < 0 ? "" : ", in " + duration(start.startNs()),
@@ -330,7 +340,7 @@ public final class CallStory {
                                         + start.workers()
                                         + " workers "
                                         + (load.workerByLoad()
-                                                ? "the policy chose one without a free core, so load decided for this one"
+                                                ? "the policy chose one without a free core, so this less loaded worker was used instead"
                                                 : rule)
                                         + (load.avoidedSuspects()
                                                 ? "; suspect and faulty workers were avoided"
@@ -341,26 +351,28 @@ public final class CallStory {
     }
 
     private String booking() {
-        return "client %s %s the slot for %s; %s%s; all calls under it have this id, and only the first went through the log"
+        return ("client %s %s the slot for %s; %s%s; all calls under this booking share its id,"
+                        + " and only the first went through the Raft log")
                 .formatted(
                         Long.toUnsignedString(call.id().clientId()),
                         call.endedAgoNs() < 0 ? "has held" : "held",
                         duration(call.placedAgoNs() - Math.max(0, call.endedAgoNs())),
                         call.lastRun() == 0
-                                ? "its worker has told of no run"
-                                : "runs as its worker last told: " + call.lastRun(),
-                        call.runNs() < 0 ? "" : ", lately " + duration(call.runNs()) + " each");
+                                ? "its worker has reported no runs"
+                                : "runs reported by its worker: " + call.lastRun(),
+                        call.runNs() < 0 ? "" : ", recently " + duration(call.runNs()) + " each");
     }
 
     private String remedy() {
         return switch (limit()) {
             case TENANT_CONCURRENCY, UNRESERVED_CONCURRENCY, TENANT_QUEUE_FULL ->
-                    "a higher limit of the tenant: see 'berth tenants set --help'";
+                    "a higher limit for the tenant: see 'berth tenants set --help'";
             case FUNCTION_CONCURRENCY, FUNCTION_DISABLED ->
                     "a higher reserved concurrency: see 'berth functions set --help'";
             case TENANT_MEMORY ->
-                    "a higher memory quota of the tenant, or less memory for the function: see 'berth tenants set --help'";
-            case QUEUE_FULL -> "a longer queue of the function: see 'berth functions set --help'";
+                    "a higher memory quota for the tenant, or less memory for the function:"
+                            + " see 'berth tenants set --help'";
+            case QUEUE_FULL -> "a longer queue for the function: see 'berth functions set --help'";
             case SCALE_UP_RATE ->
                     "provisioned sandboxes, or a higher scale-up rate: see 'berth functions set --help'";
             case NO_CAPACITY, FAIR_SHARE ->
@@ -370,7 +382,7 @@ public final class CallStory {
             case NO_START_SLOT ->
                     "provisioned sandboxes, or more workers: see 'berth functions set --help'";
             case NO_LABELLED_WORKER -> "a worker with these labels in berth.worker.labels";
-            case START_FAILED -> "'berth functions describe' says why the last start failed";
+            case START_FAILED -> "'berth functions describe' shows why the last start failed";
             default -> "";
         };
     }

@@ -155,7 +155,7 @@ public final class InvokeTool {
                             .wantsStream(streamTo != null);
             client.invoke(request, PayloadSource.of(payload));
             if (!client.workUntil(listener::isDone, deadline.plus(AFTER_DEADLINE).toNanos())) {
-                throw new CheckFailed("the call has no end although its deadline has passed");
+                throw new CheckFailed("the call has no outcome although its deadline has passed");
             }
         } catch (final IllegalArgumentException ex) {
             throw new UserError(ex.getMessage(), ex);
@@ -172,8 +172,8 @@ public final class InvokeTool {
             return client.refusal();
         }
         return client.isTurnedAway()
-                ? "the cell has no session left for callers: 'berth cluster status' says who holds"
-                        + " them, berth.sessions.max on the nodes how many there are"
+                ? "the cluster has no session left for callers: 'berth cluster status' shows who holds them;"
+                        + " berth.sessions.max on the nodes sets the limit"
                 : "no leader at "
                         + ingress
                         + " answered within "

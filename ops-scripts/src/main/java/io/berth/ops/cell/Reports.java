@@ -23,7 +23,9 @@ import java.util.stream.IntStream;
 public final class Reports {
     /** Stands below what is shown of runs under bookings. */
     public static final String AS_LAST_TOLD =
-            "a booking is a slot that a client keeps; it is running if runs took half of the last second or more, as its worker last told";
+            "a booking is a client's lease on a concurrency slot;"
+                    + " it counts as running if its worker last reported it busy for at least half a"
+                    + " second per second";
 
     private static final double NS_PER_MS = 1e6;
     private static final int ZONES = 64;
@@ -191,7 +193,7 @@ public final class Reports {
             case NO_CPU ->
                     "NO_CPU: the workers are saturated, so calls wait for running sandboxes; see 'berth workers list'";
             case NO_START_SLOT ->
-                    "NO_START_SLOT: the workers with room are busy starting other sandboxes";
+                    "NO_START_SLOT: the workers with free capacity are busy starting other sandboxes";
             default -> null;
         };
     }

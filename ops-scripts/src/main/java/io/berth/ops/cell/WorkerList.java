@@ -82,7 +82,7 @@ public final class WorkerList {
         for (final Map<String, Object> worker : workers) {
             if ((boolean) worker.get("faulty")) {
                 out.printf(
-                        "FAULTY: worker %s cannot start processes; its log names the fault of its host%n",
+                        "FAULTY: worker %s cannot start processes; see its log for the problem on its host%n",
                         worker.get("name"));
             }
         }

@@ -29,14 +29,14 @@ record BackupStatus(Map<Integer, NodeStorage.Backups> nodes) {
         final long intervalS = most(NodeStorage.Backups::intervalS);
         final long newestS = most(NodeStorage.Backups::newestS);
         if (intervalS == 0) {
-            return "backups: no node writes any (berth.backup.interval)";
+            return "backups: not enabled on any node (berth.backup.interval)";
         }
         final StringBuilder line = new StringBuilder("backups: ");
         if (newestS == 0) {
             line.append("none yet");
         } else {
             final List<String> holders = names(node -> node.newestS() == newestS);
-            line.append("the newest is of ")
+            line.append("the newest is from ")
                     .append(Instant.ofEpochSecond(newestS))
                     .append(", on ")
                     .append(String.join(", ", holders));
@@ -57,7 +57,7 @@ record BackupStatus(Map<Integer, NodeStorage.Backups> nodes) {
         if (!failing.isEmpty()) {
             line.append("; FAILED on ")
                     .append(String.join(", ", failing))
-                    .append(": the log there says why");
+                    .append(": see the node's log for the cause");
         }
         return line.toString();
     }

@@ -40,17 +40,18 @@ public record CellLook(
         final List<String> problems = new ArrayList<>();
         CellOverview cell = null;
         if (leader == null) {
-            problems.add("no node leads: nothing is placed");
+            problems.add("the cluster has no leader, so no calls are placed");
         } else {
             try {
                 cell = cluster.overview(leader.node());
             } catch (final IOException ex) {
-                problems.add("the leader does not tell of the cell: " + Errors.reason(ex));
+                problems.add(
+                        "the leader does not report the cluster's status: " + Errors.reason(ex));
             }
             final CounterFile its = counters.get(leader.node());
             if (its.labelled("berth-proven-back").orElse(0) > 0
                     || its.labelled("berth-cell-held").orElse(0) > 0) {
-                problems.add("the state was restored or went back: see 'berth cluster status'");
+                problems.add("the state was restored or has regressed: see 'berth cluster status'");
             }
         }
         for (final NodeView node : nodes) {
@@ -73,12 +74,12 @@ public record CellLook(
             final CounterFile counters,
             final Consumer<String> problems) {
         if (leader != null && !node.isSettled()) {
-            problems.accept("does not follow yet");
+            problems.accept("is not following the leader yet");
         } else if (leader != null && leader.commitPosition() - node.commitPosition() > LAG_BYTES) {
             problems.accept(
                     "lags by "
                             + (leader.commitPosition() - node.commitPosition() >> 20)
-                            + " MiB of the log");
+                            + " MiB of the Raft log");
         }
         if (node.diskLevel() > 0) {
             problems.accept("has only " + (node.diskFree() >> 20) + " MiB free on its disk");

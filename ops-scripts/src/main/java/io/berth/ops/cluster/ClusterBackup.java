@@ -63,11 +63,11 @@ public final class ClusterBackup {
         final int damaged = backup.verify(lines);
         if (damaged > 0) {
             throw new CheckFailed(
-                    "the state in the backup is whole, but files of code are damaged or missing: "
+                    "the state in the backup is intact, but code files are damaged or missing: "
                             + damaged);
         }
         lines.accept(
-                "the backup in %s is whole; it holds the state of %s"
+                "the backup in %s is intact; it holds the state of %s"
                         .formatted(backup.directory(), backup.manifest().takenAt()));
         return Map.of(
                 "directory",
@@ -138,7 +138,7 @@ public final class ClusterBackup {
             }
             final BackupManifest manifest = source.writeTo(target);
             lines.accept(
-                    "backup of node %s, %s MiB, cell epoch %s, is in %s"
+                    "backup of node %s, %s MiB, cluster epoch %s, is in %s"
                             .formatted(
                                     manifest.node(),
                                     Math.max(1, manifest.bytes() >> 20),
@@ -218,7 +218,7 @@ public final class ClusterBackup {
                 throw new UserError(target + " is not empty");
             }
         } catch (final IOException ex) {
-            throw new UserError(target + " is no directory to write to", ex);
+            throw new UserError(target + " is not a writable directory", ex);
         }
     }
 }

@@ -118,8 +118,8 @@ record ClusterDescription(
         for (final String name : names) {
             if (Files.exists(directory.resolve(name))) {
                 throw new UserError(
-                        ("%s holds '%s', which is not of a cluster and would be deleted with one; "
-                                        + "give another --dir")
+                        ("%s contains '%s', which does not belong to a cluster and would be deleted with it;"
+                                        + " use another --dir")
                                 .formatted(directory, name));
             }
         }

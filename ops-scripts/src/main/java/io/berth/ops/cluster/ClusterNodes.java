@@ -41,7 +41,7 @@ public interface ClusterNodes {
 
     /** One line on a node that is down. */
     default String whyDown(final int node) {
-        return "node " + node + " does not run";
+        return "node " + node + " is not running";
     }
 
     /** Waits for a condition on the nodes. @return whether it holds. */

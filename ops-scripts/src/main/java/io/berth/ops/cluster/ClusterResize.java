@@ -117,7 +117,7 @@ public final class ClusterResize {
             }
         }
         lines.accept(
-                "all nodes are locked; the log of node %s ends last, at position %s"
+                "all nodes are locked; node %s has the longest Raft log, up to position %s"
                         .formatted(
                                 transfer.greatest().node(), transfer.greatest().end().position()));
         final LocalCluster resized =
@@ -151,8 +151,7 @@ public final class ClusterResize {
             if (!node.isRunning()) {
                 throw new UserError(
                         node.name()
-                                + " does not run. A resize begins with all nodes running:"
-                                + " 'berth cluster start' starts them");
+                                + " is not running. A resize needs all nodes running: 'berth cluster start' starts them");
             }
         }
         requireEqualDigests(former, "nothing was changed");

@@ -46,7 +46,7 @@ public final class ClusterRestore {
                         "state of "
                                 + node.name()
                                 + " replaced"
-                                + (hadState ? ", the former one kept beside it" : ""));
+                                + (hadState ? ", the previous state is kept next to it" : ""));
             }
             return epoch;
         } catch (final IOException ex) {
@@ -67,7 +67,7 @@ public final class ClusterRestore {
                 NodeFiles.copy(backup, NodeFiles.data(node));
             }
         } catch (final IOException ex) {
-            throw new UserError("cannot put back " + backup + ": " + Errors.reason(ex), ex);
+            throw new UserError("cannot restore " + backup + ": " + Errors.reason(ex), ex);
         }
     }
 
@@ -75,7 +75,7 @@ public final class ClusterRestore {
         for (final LocalProcess node : cluster.nodes()) {
             if (node.isRunning()) {
                 throw new UserError(
-                        node.name() + " runs: a backup is restored to a stopped cluster only");
+                        node.name() + " is running: stop the cluster before you restore a backup");
             }
         }
     }
@@ -89,7 +89,7 @@ public final class ClusterRestore {
             final CellEpochInfo before = cell.cellEpoch();
             if (before.heldFor() < epoch && before.cellEpoch() < epoch) {
                 throw new CheckFailed(
-                        "the restored state does not hold for epoch " + epoch + ": " + before);
+                        "the restored state is not waiting for epoch " + epoch + ": " + before);
             }
             final Map<String, Object> report = new LinkedHashMap<>();
             report.put("leader", leader);

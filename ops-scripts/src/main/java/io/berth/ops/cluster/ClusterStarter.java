@@ -44,7 +44,7 @@ public final class ClusterStarter {
         progress.accept("node " + leader + " leads");
         try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
             if (!Await.until(LEADER_LIMIT, () -> cell.status().initialised())) {
-                throw new CheckFailed("the nodes do not set up the cell");
+                throw new CheckFailed("the nodes did not initialize the cluster");
             }
             beforeWorkers.accept(cell);
         }
@@ -90,7 +90,7 @@ public final class ClusterStarter {
         final List<String> names =
                 processes.stream().filter(p -> !p.isRunning()).map(LocalProcess::name).toList();
         if (names.isEmpty()) {
-            return "all " + kind + " run";
+            return "all " + kind + " are running";
         }
         return "starting "
                 + (names.size() == processes.size() && names.size() > 1

@@ -37,7 +37,7 @@ public final class Digests {
                         .max()
                         .orElse(0);
         if (newest <= 0) {
-            return "no node shows digests yet";
+            return "no node has published digests yet";
         }
         final Map<Boolean, List<NodeView>> running =
                 views.stream()
@@ -60,7 +60,7 @@ public final class Digests {
             line.append("; down: ").append(names(down));
         }
         if (!running.get(false).isEmpty()) {
-            line.append("; not so far in the log: ").append(names(running.get(false)));
+            line.append("; behind in the Raft log: ").append(names(running.get(false)));
         }
         return line.toString();
     }

@@ -45,7 +45,7 @@ public final class EpochTool {
         final int wanted = epoch == 0 ? next : epoch;
         if (wanted < next || wanted > 127) {
             throw new CheckFailed(
-                    "the cell epoch must be %s to 127, not %s: it is %s%s, peers have shown %s"
+                    "the cluster epoch must be %s to 127, not %s: it is %s%s, peers have reported %s"
                             .formatted(
                                     next,
                                     wanted,
@@ -59,17 +59,17 @@ public final class EpochTool {
         final CellEpochInfo after = cell.raiseCellEpoch(wanted, held, ignoreShown);
         if (after.reason() != RejectReason.NONE) {
             throw new CheckFailed(
-                    "the cell epoch was not raised: " + after.reason() + ", " + after);
+                    "the cluster epoch was not raised: " + after.reason() + ", " + after);
         }
         lines.accept(
-                "cell epoch raised from %d to %d: %d open invocations and %d sandboxes given up"
+                "cluster epoch raised from %d to %d: %d open invocations and %d sandboxes abandoned"
                         .formatted(
                                 before.cellEpoch(),
                                 after.cellEpoch(),
                                 after.givenUpInvocations() - before.givenUpInvocations(),
                                 after.givenUpSandboxes() - before.givenUpSandboxes()));
         lines.accept(
-                "workers are let in after %d ms, when no run from before can go on"
+                "workers are admitted after %d ms, when no earlier invocation can still be running"
                         .formatted(held.toMillis()));
         final Map<String, Object> report = new LinkedHashMap<>(Reports.of(after));
         report.put("workersHeldMs", held.toMillis());
@@ -99,10 +99,11 @@ public final class EpochTool {
         final long workers = ((Number) epochs.get("workerProofs")).longValue();
         final long clients = ((Number) epochs.get("clientProofs")).longValue();
         if (heldFor > 0) {
-            return "the state was restored and issues nothing; run 'berth cluster raise-epoch'";
+            return "the state was restored, so the cluster places no calls; run 'berth cluster raise-epoch'";
         }
         if (workers + clients > 0) {
-            return "%d workers and %d Hellos of clients show numbers that this cell never issued: its state went back; run 'berth cluster raise-epoch'"
+            return ("%d workers and %d client connections present numbers that this cluster never issued:"
+                            + " its state has regressed; run 'berth cluster raise-epoch'")
                     .formatted(workers, clients);
         }
         return null;

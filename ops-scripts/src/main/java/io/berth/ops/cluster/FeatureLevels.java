@@ -22,7 +22,9 @@ public final class FeatureLevels {
     public String obstacle(final int level) {
         for (final NodeView node : nodes) {
             if (node.newestFeatureLevel() <= 0) {
-                return "node " + node.node() + (node.running() ? " is starting" : " does not run");
+                return "node "
+                        + node.node()
+                        + (node.running() ? " is starting" : " is not running");
             }
             if (node.newestFeatureLevel() < level) {
                 return "node " + node.node() + " runs an older version";
@@ -35,7 +37,7 @@ public final class FeatureLevels {
     public String describe() {
         final long inForce = inForce();
         if (inForce < 0) {
-            return "feature level unknown: no node runs";
+            return "feature level unknown: no node is running";
         }
         if (inForce == 0) {
             return "feature level unknown: the nodes are starting";
@@ -67,8 +69,7 @@ public final class FeatureLevels {
 
     /** When a level that was set comes into force. */
     private static String takesForce(final long level) {
-        return ("level %s takes force with the next leader, at the latest when all nodes "
-                        + "have been restarted")
+        return ("level %s takes effect with the next leader, at the latest when all nodes have been restarted")
                 .formatted(level);
     }
 }

@@ -61,8 +61,8 @@ final class HostResize {
                 "Node %s has the state of the cluster and is one of %s node(s)."
                         .formatted(node.nodeId(), nodes));
         lines.accept(
-                ("Once every node of the new cluster has said this, start them (systemctl start"
-                                + " berth-node) and delete all copies of %s.")
+                ("Once every node of the new cluster has printed this message,"
+                                + " start them (systemctl start berth-node) and delete all copies of %s.")
                         .formatted(transfer.directory()));
         lines.accept("Then give workers, front ends and clients the addresses " + node.ingress());
         return report(transfer, true);

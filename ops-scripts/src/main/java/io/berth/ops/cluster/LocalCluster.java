@@ -153,12 +153,14 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         final long running = cluster.processes().filter(LocalProcess::isRunning).count();
         if (running > 0 && running == cluster.processes().count()) {
             throw new UserError(
-                    "a cluster runs already in " + directory + "; 'berth cluster stop' ends it");
+                    "a cluster is already running in "
+                            + directory
+                            + "; 'berth cluster stop' stops it");
         }
         if (running > 0 && !settings.changes().isEmpty()) {
             throw new UserError(
-                    ("a part of the cluster in %s runs, and would differ: %s; leave that "
-                                    + "option out, or 'berth cluster stop' first")
+                    ("part of the cluster in %s is running with different settings: %s; omit that option,"
+                                    + " or run 'berth cluster stop' first")
                             .formatted(directory, String.join(", ", settings.changes())));
         }
         for (int node = 0; node < cluster.nodes.size(); node++) {
@@ -362,7 +364,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                             .toList();
             clients.addAll(processes(names, List.of(), "", properties));
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot look into " + directory + ": " + Errors.reason(ex), ex);
+            throw new CheckFailed("cannot read " + directory + ": " + Errors.reason(ex), ex);
         }
     }
 
@@ -395,7 +397,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         final LocalProcess process = node(node);
         if (!process.stop(grace)) {
             lines.accept(
-                    "%s had not ended after %s ms and was killed"
+                    "%s had not exited after %s ms and was killed"
                             .formatted(process.name(), grace.toMillis()));
         }
         start(process);
@@ -437,7 +439,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
             throw new UserError(
                     "the cluster in "
                             + directory
-                            + " does not run; 'berth cluster start' starts it");
+                            + " is not running; 'berth cluster start' starts it");
         }
     }
 
@@ -449,7 +451,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     public void failIfEnded(final List<LocalProcess> processes) {
         for (final LocalProcess process : processes) {
             if (!process.isRunning()) {
-                throw new CheckFailed(process.name() + " has ended: " + process.lastLogLine());
+                throw new CheckFailed(process.name() + " has exited: " + process.lastLogLine());
             }
         }
     }
@@ -494,7 +496,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     /** Removes the directory; only when nothing of it runs. */
     public void delete() {
         if (processes().anyMatch(LocalProcess::isRunning)) {
-            throw new CheckFailed("processes in " + directory + " still run");
+            throw new CheckFailed("processes in " + directory + " are still running");
         }
         processes().forEach(process -> IoUtil.delete(process.directory().toFile(), true));
         IoUtil.delete(directory.resolve("keys").toFile(), true);

@@ -369,7 +369,7 @@ public final class LocalClusterContext {
                 "memory of a worker must be 1 to " + MOST_MEMORY_MB + " MB, not " + workerMemoryMb);
         check(
                 workerMaxSandboxes >= 1,
-                "a worker must take at least 1 sandbox, not " + workerMaxSandboxes);
+                "a worker must allow at least 1 sandbox, not " + workerMaxSandboxes);
         workerLabels.forEach(
                 (worker, labels) -> {
                     check(
@@ -388,7 +388,7 @@ public final class LocalClusterContext {
             directory = directory.toAbsolutePath().normalize();
             Files.createDirectories(directory);
         } catch (final IOException ex) {
-            throw new UserError("cannot make the directory " + directory, ex);
+            throw new UserError("cannot create the directory " + directory, ex);
         }
         return this;
     }

@@ -122,15 +122,15 @@ public final class LocalFrontEnds {
     private static void checkGivenPort(final LocalProcess process, final int port) {
         if (process.isRunning() && address(process).getPort() != port) {
             throw new UserError(
-                    "the front end runs at "
+                    "the front end is running at "
                             + process.httpAddress()
-                            + "; leave --http out, or 'berth cluster stop' first");
+                            + "; omit --http, or run 'berth cluster stop' first");
         }
         if (!process.isRunning() && !FreePorts.isFree(port)) {
             throw new UserError(
                     "--http: port "
                             + port
-                            + " is in use or not allowed; give another, or none for the next free one");
+                            + " is in use or not allowed; choose another, or omit the option to use the next free port");
         }
     }
 
@@ -226,7 +226,7 @@ public final class LocalFrontEnds {
     /** Waits until each has its session with the cell. */
     public void awaitReady() {
         processes.forEach(
-                process -> await(process, "reach the cell", () -> answers(process, "/ready")));
+                process -> await(process, "reach the cluster", () -> answers(process, "/ready")));
         cluster.failIfEnded(processes);
     }
 

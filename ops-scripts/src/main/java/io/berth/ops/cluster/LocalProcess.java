@@ -88,7 +88,7 @@ public final class LocalProcess {
     /** Starts it; returns at once. */
     public void start() {
         if (isRunning()) {
-            throw new UserError(name + " runs already");
+            throw new UserError(name + " is already running");
         }
         try {
             final ProcessBuilder builder =
@@ -105,7 +105,7 @@ public final class LocalProcess {
             child = process;
             final Optional<ProcessIdentity> started = ProcessIdentity.of(process.pid());
             if (started.isEmpty()) {
-                throw new CheckFailed(name + " ended at once: " + lastLogLine());
+                throw new CheckFailed(name + " exited immediately: " + lastLogLine());
             }
             started.get().write(pidFile());
         } catch (final IOException ex) {
@@ -194,7 +194,7 @@ public final class LocalProcess {
         } catch (final IOException ex) {
             return "no log in " + logFile();
         }
-        return "it said nothing; log: " + logFile();
+        return "it printed nothing; log: " + logFile();
     }
 
     /** Where it serves its metrics, as {@code host:port}; null: nowhere. */

@@ -119,7 +119,7 @@ public final class LogPurge {
             return cluster.control(node).snapshots();
         } catch (final IOException ex) {
             throw new CheckFailed(
-                    "node " + node + " does not name its snapshots: " + ex.getMessage(), ex);
+                    "node " + node + " did not list its snapshots: " + ex.getMessage(), ex);
         }
     }
 }

@@ -80,7 +80,7 @@ public final class NodeHost {
                     final int epoch = backup.epochAfter(EpochFiles.used(node.nodeDir()));
                     backup.putInto(node.nodeDir(), epoch);
                     lines.accept(
-                            "node %d has the state of %s, of cell %s; what it had is in %s"
+                            "node %d has the state of %s, of cluster %s; its previous state is in %s"
                                     .formatted(
                                             node.nodeId(),
                                             backup.manifest().takenAt(),
@@ -89,7 +89,8 @@ public final class NodeHost {
                     onOtherHosts("restore --from " + quoted(backup.directory()));
                     lines.accept("then: " + START);
                     lines.accept(
-                            "then, with the highest epoch that any host has named: berth cluster raise-epoch --epoch %d --ingress %s"
+                            ("then, with the highest epoch that any host has printed:"
+                                            + " berth cluster raise-epoch --epoch %d --ingress %s")
                                     .formatted(epoch, quoted(node.ingress())));
                     return Map.of("node", node.nodeId(), "heldFor", epoch);
                 });
@@ -114,12 +115,12 @@ public final class NodeHost {
                             "skip-entry --position %d --seen %s@%s"
                                     .formatted(position, list(stopped.stream()), skip);
                     lines.accept(
-                            "%d of %d nodes are known to have stopped at position %d in one state"
+                            "%d of %d nodes are known to have stopped at position %d with the same state"
                                     .formatted(stopped.size(), node.memberIds().size(), position));
                     if (isMajority) {
                         SkipEntryTool.addProperty(file, skip);
                         lines.accept(
-                                "node %d leaves the entry out: %s is set in %s"
+                                "node %d will skip the entry: %s is set in %s"
                                         .formatted(node.nodeId(), SkipProperty.KEY, file));
                         onOtherHosts(command);
                         lines.accept("then: " + START);
@@ -127,7 +128,7 @@ public final class NodeHost {
                                 "then, to see that the digests are equal: berth cluster status --ingress "
                                         + quoted(node.ingress()));
                         lines.accept(
-                                "then, so that the setting may go: berth cluster snapshot --ingress "
+                                "then, so that the setting can be removed: berth cluster snapshot --ingress "
                                         + quoted(node.ingress()));
                     } else {
                         lines.accept("nothing is changed until that is a majority");
@@ -162,7 +163,7 @@ public final class NodeHost {
             if (!stoppedThere) {
                 throw new UserError(
                         own == null
-                                ? "node %d has stopped at no entry: begin on the host of one that has"
+                                ? "node %d has not stopped at a log entry: start on the host of a node that has"
                                         .formatted(node.nodeId())
                                 : "node %d stopped at position %d, not at %d"
                                         .formatted(node.nodeId(), own.position(), position));
@@ -176,7 +177,7 @@ public final class NodeHost {
         }
         if (!isWhole || !node.memberIds().containsAll(stopped)) {
             throw new UserError(
-                    "--seen is not of this entry and cell: copy it as the host before has named it");
+                    "--seen does not match this entry and cluster: copy the value that the previous host printed");
         }
         final long digest = Long.parseUnsignedLong(before.group(3), 16);
         if (stoppedThere && own.digestBefore() != digest) {
@@ -200,7 +201,8 @@ public final class NodeHost {
         } catch (final NodeStartException ex) {
             throw new UserError(
                     ex.getMessage()
-                            + "; this needs the node stopped (systemctl stop berth-node), and its user or root",
+                            + "; stop the node first (systemctl stop berth-node),"
+                            + " and run this command as its user or as root",
                     ex);
         } catch (final IOException ex) {
             throw new UserError("cannot change " + node.nodeDir() + ": " + Errors.reason(ex), ex);
@@ -210,7 +212,7 @@ public final class NodeHost {
     private void onOtherHosts(final String command) {
         if (node.memberIds().size() > 1) {
             lines.accept(
-                    "next, on the host of each other node (%s) that has not said this yet: %s"
+                    "next, on the host of each other node (%s) where you have not done this yet: %s"
                             .formatted(others(Set.of(node.nodeId())), line(command)));
         }
     }

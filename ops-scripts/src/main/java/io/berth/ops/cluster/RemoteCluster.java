@@ -69,9 +69,9 @@ public final class RemoteCluster implements ClusterNodes {
                     given.stream()
                             .filter(RemoteNode::refuses)
                             .findFirst()
-                            .map(node -> "the cell " + node.problem())
+                            .map(node -> "the cluster " + node.problem())
                             .orElse(
-                                    "the cell "
+                                    "the cluster "
                                             + given.stream()
                                                     .map(RemoteNode::problem)
                                                     .collect(Collectors.joining("; "))
@@ -93,7 +93,7 @@ public final class RemoteCluster implements ClusterNodes {
             // While a host is replaced, the nodes of one cell differ in its address.
             if (Collections.disjoint(first.values(), members.values())) {
                 throw new UserError(
-                        "these addresses are of two cells: "
+                        "these addresses belong to two different clusters: "
                                 + first.values()
                                 + " and "
                                 + members.values());
@@ -169,15 +169,15 @@ public final class RemoteCluster implements ClusterNodes {
                     "node-"
                             + node
                             + (remote.restart() == RestartMode.EXIT
-                                    ? " ends, for its service manager to start it again"
-                                    : " starts anew within its process: with new settings, but no new version (berth.restart)"));
+                                    ? " exits, and its service manager starts it again"
+                                    : " restarts within its process: it loads new settings, but not a new version (berth.restart)"));
         } catch (final IOException ex) {
             throw new CheckFailed(
                     "stopped: node %d does not restart: %s".formatted(node, Errors.reason(ex)), ex);
         }
         if (!await(grace, remote::hasEnded)) {
             throw new CheckFailed(
-                    "stopped: node %d has not ended after %d ms; nothing further is touched"
+                    "stopped: node %d has not exited after %d ms; no other node will be restarted"
                             .formatted(node, grace.toMillis()));
         }
     }

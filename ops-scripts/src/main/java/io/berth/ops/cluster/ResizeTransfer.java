@@ -163,8 +163,8 @@ final class ResizeTransfer {
         final long sound = parts.stream().filter(part -> !part.end().equals(LogEnd.NONE)).count();
         if (2 * sound <= members().size()) {
             throw new UserError(
-                    ("only %s of %s node(s) have a sound log, so a resize could lose changes. Use"
-                                    + " 'berth cluster restore' instead, as resize.md describes")
+                    ("only %s of %s node(s) have an intact Raft log,"
+                                    + " so a resize could lose changes. Use 'berth cluster restore' instead, as resize.md describes")
                             .formatted(sound, members().size()));
         }
         return parts.stream()

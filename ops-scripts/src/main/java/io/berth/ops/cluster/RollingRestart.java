@@ -90,7 +90,7 @@ public final class RollingRestart {
         final long catchUpMs = millisSince(startNs);
         compareDigests(name);
         progress.accept(
-                "%s ended after %s ms, has caught up after %s ms, and has the state of all others"
+                "%s stopped after %s ms, has caught up after %s ms, and has the same state as the other nodes"
                         .formatted(name, stopMs, catchUpMs));
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("node", node);
@@ -141,16 +141,20 @@ public final class RollingRestart {
                 return cluster.whyDown(view.node());
             }
             if (!view.isSettled()) {
-                return "node " + view.node() + " neither leads nor follows (" + view.role() + ")";
+                return "node "
+                        + view.node()
+                        + " is neither leader nor follower ("
+                        + view.role()
+                        + ")";
             }
         }
-        return leader.isEmpty() ? "no node leads" : "";
+        return leader.isEmpty() ? "the cluster has no leader" : "";
     }
 
     private void await(final Duration limit, final String what, final BooleanSupplier condition) {
         if (!cluster.await(limit, condition)) {
             throw new CheckFailed(
-                    "stopped: waited %s ms for %s; nothing further is touched"
+                    "stopped: waited %s ms for %s; no other node will be restarted"
                             .formatted(limit.toMillis(), what));
         }
     }

@@ -69,7 +69,10 @@ public final class SkipEntryTool {
         cluster.startWorkers();
         takeSnapshot(limit, lines);
         forget();
-        lines.accept("left out on all nodes; with the snapshot, " + SkipProperty.KEY + " may go");
+        lines.accept(
+                "the entry was skipped on all nodes; a snapshot was taken, so "
+                        + SkipProperty.KEY
+                        + " can be removed");
         return report(failed, views, leader);
     }
 
@@ -82,8 +85,7 @@ public final class SkipEntryTool {
                         node -> {
                             throw new UserError(
                                     node.name()
-                                            + " runs; an entry is left out of a cluster that is"
-                                            + " stopped: 'berth cluster stop'");
+                                            + " is running; an entry can only be skipped in a stopped cluster: run 'berth cluster stop'");
                         });
         FailedEntry agreed = null;
         int count = 0;
@@ -105,8 +107,8 @@ public final class SkipEntryTool {
         }
         if (2 * count <= cluster.nodes().size()) {
             throw new UserError(
-                    ("%s of %s nodes have stopped at position %s, an entry is left out where "
-                                    + "a majority has; nothing is changed")
+                    ("%s of %s nodes have stopped at position %s, but skipping an entry needs a majority;"
+                                    + " nothing is changed")
                             .formatted(count, cluster.nodes().size(), position));
         }
         return agreed;
@@ -114,8 +116,9 @@ public final class SkipEntryTool {
 
     static CheckFailed differing(final long position) {
         return new CheckFailed(
-                ("the nodes differ before position %s: an entry must not be left out of "
-                                + "logs that make different states; rebuild the node that differs")
+                ("the nodes differ before position %s:"
+                                + " an entry must not be skipped in logs that produce different states;"
+                                + " rebuild the node that differs")
                         .formatted(position));
     }
 
@@ -154,7 +157,7 @@ public final class SkipEntryTool {
         if (!Await.until(
                 limit, () -> views().stream().allMatch(view -> view.position() == position))) {
             cluster.failIfEnded(cluster.nodes());
-            throw new CheckFailed("not all nodes have left the entry out in time: " + views());
+            throw new CheckFailed("not all nodes have skipped the entry in time: " + views());
         }
         final List<SkipView> views = views();
         if (!views.stream().allMatch(view -> view.isSameAs(views.get(0)))) {

@@ -52,8 +52,8 @@ final class SnapshotSpace {
             final List<Integer> nodes, final String directory, final long free, final long wanted) {
         if (free < wanted) {
             throw new CheckFailed(
-                    ("no snapshot taken: the disk of %s has %s MiB free, a snapshot wants %s "
-                                    + "MiB: make room in %s or beside it")
+                    ("no snapshot taken: the disk of %s has %s MiB free, a snapshot needs %s MiB:"
+                                    + " free up space on the disk of %s")
                             .formatted(
                                     nodes.stream()
                                             .map(node -> "node " + node)
@@ -69,7 +69,10 @@ final class SnapshotSpace {
             return cluster.control(node).disk();
         } catch (final IOException ex) {
             throw new CheckFailed(
-                    "node " + node + " does not say what its snapshots take: " + ex.getMessage(),
+                    "node "
+                            + node
+                            + " did not report the size of its snapshots: "
+                            + ex.getMessage(),
                     ex);
         }
     }

@@ -33,12 +33,12 @@ public final class SnapshotTool {
             throw new CheckFailed(
                     "node "
                             + leader
-                            + " refuses to take a snapshot: it is busy with another, or leads no more");
+                            + " refuses to take a snapshot: it is busy with another, or is no longer the leader");
         }
         if (!cluster.await(limit, () -> snapshotsOf(leader) > asked.before)) {
             throw new CheckFailed(
-                    ("node %s was asked for a snapshot and has not finished it within %s ms; "
-                                    + "its log says why, where it failed")
+                    ("node %s was asked for a snapshot and has not finished it within %s ms; if it failed,"
+                                    + " the node's log has the cause")
                             .formatted(leader, limit.toMillis()));
         }
         final long tookMs = (System.nanoTime() - asked.askedNs) / 1_000_000;
@@ -81,7 +81,8 @@ public final class SnapshotTool {
                     before,
                     before >= 0 && cluster.control(leader).requestSnapshot());
         } catch (final IOException ex) {
-            throw new CheckFailed("node " + leader + " takes no snapshot: " + ex.getMessage(), ex);
+            throw new CheckFailed(
+                    "node " + leader + " did not take a snapshot: " + ex.getMessage(), ex);
         }
     }
 

@@ -113,7 +113,7 @@ public final class StatusTool {
                                 + " is damaged; its log names the file");
             } else if (missing > 0) {
                 lines.add(
-                        "node %d still has to fetch files of code: %d"
+                        "node %d still has to fetch code files: %d"
                                 .formatted(view.node(), missing));
             }
             withoutData += isDamaged || "FETCHING".equals(view.role()) ? 1 : 0;
@@ -174,7 +174,7 @@ public final class StatusTool {
             out.println(
                     (boolean) frontEnd.get("running")
                             ? "front end: " + frontEnd.get("url")
-                            : "the front end does not run; 'berth cluster start' starts it");
+                            : "the front end is not running; 'berth cluster start' starts it");
         }
         out.println();
         final List<Map<String, Object>> nodes = (List<Map<String, Object>>) report.get("nodes");
@@ -201,7 +201,8 @@ public final class StatusTool {
             out.println(
                     required
                             ? "keys: required"
-                            : "keys: not required, whoever reaches the cell may do everything ('berth keys require')");
+                            : "keys: not required, so anyone who can reach the cluster has full access ('berth"
+                                    + " keys require')");
         }
         out.println(report.get("backups"));
         if (report.get("state") instanceof Map<?, ?> state) {
@@ -215,11 +216,11 @@ public final class StatusTool {
         for (final Map<String, Object> node : nodes) {
             if (Boolean.TRUE.equals(node.get("diskShort"))) {
                 out.printf(
-                        "DISK: node %s has only %d MiB free%s: make room%n",
+                        "DISK: node %s has only %d MiB free%s: free up disk space%n",
                         node.get("node"),
                         (long) node.get("diskFreeBytes") >> 20,
                         Boolean.TRUE.equals(node.get("holdsCallsBack"))
-                                ? ", and has clients hold new calls back while it leads"
+                                ? ", so clients hold back new calls while it is the leader"
                                 : "");
             }
         }
@@ -287,7 +288,7 @@ public final class StatusTool {
 
     private static void printEpoch(final Map<String, Object> epochs, final PrintStream out) {
         out.printf(
-                "cell epoch   %s, raised %s times: %s invocations and %s sandboxes given up%n",
+                "epoch        %s, raised %s times: %s invocations and %s sandboxes abandoned%n",
                 epochs.get("cellEpoch"),
                 epochs.get("raises"),
                 epochs.get("givenUpInvocations"),

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 record StoredBackup(Path directory, BackupManifest manifest) {
     static StoredBackup in(final Path from) {
         final Path directory = from.toAbsolutePath().normalize();
-        final String none = "no whole backup is in " + directory;
+        final String none = "there is no complete backup in " + directory;
         try {
             final BackupManifest manifest = BackupManifest.read(directory);
             if (!NodeFiles.areIn(directory) || NodeFiles.bytes(directory) < manifest.bytes()) {
@@ -53,7 +53,8 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         try {
             if (!BackupChecksums.verifyState(directory)) {
                 lines.accept(
-                        "the backup is of a release that wrote no checksums, so only its structure and its code were checked");
+                        "the backup comes from a release that wrote no checksums,"
+                                + " so only its structure and its code were checked");
             }
             final List<Path> damaged = BackupChecksums.damagedCode(directory);
             damaged.forEach(
@@ -64,7 +65,8 @@ record StoredBackup(Path directory, BackupManifest manifest) {
                                             + " is damaged: copy it from another backup, or deploy that function again"));
             if (manifest.missingCode() > 0) {
                 lines.accept(
-                        "warning: the node lacked %d files of code when it wrote this backup: deploy the functions that fail to start again"
+                        ("warning: the node lacked %d code files when it wrote this backup:"
+                                        + " redeploy the functions that fail to start")
                                 .formatted(manifest.missingCode()));
             }
             return damaged.size() + manifest.missingCode();
@@ -103,7 +105,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         try (Stream<Path> inner = Files.list(directory)) {
             return inner.filter(NodeFiles::areIn)
                     .max(Comparator.naturalOrder())
-                    .map(last -> "; name one of those in it, such as " + last)
+                    .map(last -> "; specify one of the backups in it, such as " + last)
                     .orElse("");
         } catch (final IOException ex) {
             return "";
@@ -115,7 +117,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         final int epoch = Math.max(used, manifest.cellEpoch()) + 1;
         if (epoch > EpochFiles.MAX_EPOCH) {
             throw new UserError(
-                    "cell epochs are used up: " + EpochFiles.MAX_EPOCH + " is the last");
+                    "cluster epochs are used up: " + EpochFiles.MAX_EPOCH + " is the last");
         }
         return epoch;
     }
@@ -127,7 +129,9 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         }
         if (NodeFiles.isReplaced(data.toRealPath(), directory.toRealPath())) {
             throw new UserError(
-                    "the backup in " + directory + " lies in what it replaces: move it first");
+                    "the backup in "
+                            + directory
+                            + " is inside the directory that it would replace: move it first");
         }
         // The mark comes first: files without it would go on in an epoch that was used.
         EpochFiles.markRestored(data, epoch);

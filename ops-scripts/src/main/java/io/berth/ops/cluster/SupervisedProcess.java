@@ -105,7 +105,7 @@ final class SupervisedProcess {
             workedNs = nowNs;
         } else if (nowNs - workedNs > limits.hang().toNanos()) {
             events.accept(
-                    "%s lives and does nothing for %s s: ended with SIGKILL"
+                    "%s is alive but has made no progress for %s s: killed with SIGKILL"
                             .formatted(process.name(), limits.hang().toSeconds()));
             process.signal(Signal.KILL);
             workedNs = nowNs;
@@ -147,7 +147,7 @@ final class SupervisedProcess {
             dueNs = nowNs + delay.toNanos();
             state = State.ENDED;
             events.accept(
-                    "%s ended%s, starts again in %s ms; its last line: %s"
+                    "%s exited%s, restarting in %s ms; its last log line: %s"
                             .formatted(
                                     process.name(),
                                     code < 0 ? "" : " with code " + code,
@@ -159,7 +159,7 @@ final class SupervisedProcess {
     private void giveUp() {
         events.accept(
                 process.name()
-                        + " is not started again, its configuration is wrong: "
+                        + " is not restarted because its configuration is invalid: "
                         + process.lastLogLine());
         state = State.DOWN;
         gaveUp = true;

@@ -29,7 +29,7 @@ record Check(String name, Looker looker) {
             found =
                     List.of(
                             Finding.warning(
-                                    "can't be told: " + ex,
+                                    "cannot be determined: " + ex,
                                     "a host whose /proc and /sys can be read",
                                     ""));
         }

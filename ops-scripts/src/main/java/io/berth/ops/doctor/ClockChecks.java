@@ -25,8 +25,8 @@ final class ClockChecks {
 
     /** Every duty cycle reads the clock; those not listed ask the kernel for it. */
     private static Finding source(final Host host, final Wanted wanted) {
-        final String source = host.text(SOURCE).orElse("not told");
-        if (source.equals("not told")) {
+        final String source = host.text(SOURCE).orElse("not reported");
+        if (source.equals("not reported")) {
             return Finding.ok(source);
         }
         final String how =
@@ -34,7 +34,7 @@ final class ClockChecks {
                         + SOURCE
                         + ", or clocksource=tsc tsc=reliable on the kernel command line";
         if (!FAST.contains(source)) {
-            final String wish = "tsc: others take a call of the kernel each time";
+            final String wish = "tsc: other clock sources need a system call for each reading";
             return wanted.lowLatency()
                     ? Finding.fail(source, wish, how)
                     : Finding.warning(source, wish, how);
@@ -58,12 +58,12 @@ final class ClockChecks {
                 keepers.isEmpty()
                         ? synchronised
                                 ? "systemd-timesyncd, synchronised"
-                                : "nothing found that keeps the clock"
+                                : "no time synchronisation service found"
                         : host.text("/proc/" + keepers.get(0) + "/comm").orElse("")
                                 + " runs"
                                 + (synchronised ? ", synchronised" : ""),
-                "clocks of all hosts within some milliseconds: a new leader whose clock is behind"
-                        + " holds all deadlines back by as much",
+                "clocks of all hosts within a few milliseconds:"
+                        + " a new leader whose clock is behind delays all deadlines by that much",
                 "apt install chrony, or systemctl enable --now systemd-timesyncd");
     }
 
@@ -71,12 +71,12 @@ final class ClockChecks {
     private static Finding slack(final Host host, final Wanted wanted) {
         final long slackNs = host.number("/proc/self/timerslack_ns").orElse(-1);
         if (slackNs < 0) {
-            return Finding.ok("not told here");
+            return Finding.ok("not reported");
         }
         return Finding.okOrWarning(
                 slackNs <= LONGEST_SLACK_NS,
                 slackNs / 1_000.0 + " us",
-                "at most 50 us: every pause of an idle thread takes so much longer",
-                "TimerSlackNSec=50us of systemd");
+                "at most 50 us: the slack is added to every pause of an idle thread",
+                "TimerSlackNSec=50us in the systemd unit");
     }
 }

@@ -51,7 +51,7 @@ final class CpuChecks {
                 physical
                         + " cores with "
                         + allowed.size()
-                        + " processors"
+                        + " logical CPUs"
                         + (all > allowed.size() ? " of the host's " + all : "")
                         + host.field("/proc/cpuinfo", "model name")
                                 .map(model -> " (" + model + ")")
@@ -60,7 +60,7 @@ final class CpuChecks {
         if (spinning > 0 && physical < spinning) {
             return Finding.fail(
                     found,
-                    spinning + " cores for threads that spin, and one for the rest",
+                    spinning + " cores for busy-spinning threads, and one for the other threads",
                     "a larger machine, or berth.profile=dev");
         }
         final int best = spinning > 0 ? spinning + 1 : threads;
@@ -76,8 +76,8 @@ final class CpuChecks {
         final boolean on = active.isPresent() && active.get().equals("1");
         return Finding.okOrWarning(
                 !on || !wanted.lowLatency(),
-                on ? "on: two processors share a core" : "off",
-                "off, or the second processor of each core of the node left idle",
+                on ? "on: two logical CPUs share a core" : "off",
+                "off, or the second logical CPU of each of the node's cores left idle",
                 "echo off > /sys/devices/system/cpu/smt/control, or nosmt on the kernel command"
                         + " line");
     }
@@ -98,7 +98,7 @@ final class CpuChecks {
         return Finding.okOrWarning(
                 partition || isolated.size() >= wantedCores,
                 found,
-                wantedCores + " that the scheduler gives to nobody else",
+                wantedCores + " reserved for the node's threads",
                 "isolcpus=domain,managed_irq,1-"
                         + wantedCores
                         + " on the kernel command line, or cpuset.cpus.partition=isolated");
@@ -125,18 +125,16 @@ final class CpuChecks {
         final double processors = cgroup.cpuQuota();
         final long throttled = cgroup.throttledPeriods();
         final String found =
-                (processors < 0 ? "none" : "a quota of " + processors + " processors")
+                (processors < 0 ? "none" : "a quota of " + processors + " CPUs")
                         + (throttled > 0 ? ", throttled in " + throttled + " periods so far" : "");
         final String how = "no CPU limit (cpu.max=max); for containers: a CPU set, no CPU quota";
         if (processors >= 0 && wanted.lowLatency()) {
-            return Finding.fail(found, "none: what spins uses it up", how);
+            return Finding.fail(found, "none: busy-spinning threads use up a quota", how);
         }
         return Finding.okOrWarning(
                 throttled <= 0 && (processors < 0 || processors >= wanted.profile().pathThreads()),
                 found,
-                "none, or at least "
-                        + wanted.profile().pathThreads()
-                        + " processors and never throttled",
+                "none, or at least " + wanted.profile().pathThreads() + " CPUs and never throttled",
                 how);
     }
 
@@ -144,7 +142,7 @@ final class CpuChecks {
     private static Finding stolen(final Host host, final Wanted wanted) {
         final String[] fields = host.field("/proc/stat", "cpu").orElse("").split("\\s+");
         if (fields.length < 8) {
-            return Finding.ok("not told by this kernel");
+            return Finding.ok("not reported by this kernel");
         }
         double all = 0;
         for (int i = 0; i < 8; i++) {
@@ -153,8 +151,8 @@ final class CpuChecks {
         final double share = all > 0 ? Double.parseDouble(fields[7]) / all : 0;
         return Finding.okOrWarning(
                 share <= MOST_STOLEN,
-                String.format(java.util.Locale.ROOT, "%.2f %% since the start", share * 100),
+                String.format(java.util.Locale.ROOT, "%.2f %% since boot", share * 100),
                 "below 1 %",
-                "a machine whose processors are not shared with others");
+                "a machine with dedicated CPUs");
     }
 }

@@ -45,7 +45,7 @@ final class DiskChecks {
             if (!disk.isWritable(host.path(existing))) {
                 return Finding.fail(
                         existing + " is not writable",
-                        path + " can be made and written by the user of the node",
+                        path + " can be created and written by the node's user",
                         "chown, or berth.node.dir and berth.aeron.dir");
             }
         }
@@ -63,12 +63,14 @@ final class DiskChecks {
                         String.join(",", mount.options()));
         if (REMOTE.contains(mount.type())) {
             return Finding.fail(
-                    found, "a local disk: the log is mapped and locked", "berth.node.dir");
+                    found,
+                    "a local disk: the Raft log is memory-mapped and locked",
+                    "berth.node.dir");
         }
         if (VOLATILE.contains(mount.type())) {
             return Finding.warning(
                     found,
-                    "a disk: in memory the log is gone after a restart of the host",
+                    "a disk: a Raft log in memory is lost when the host restarts",
                     "berth.node.dir");
         }
         final boolean forced =
@@ -85,7 +87,7 @@ final class DiskChecks {
         for (String at = name; !at.isEmpty(); at = at.substring(0, at.length() - 1)) {
             final String file = "/sys/class/block/" + at + "/queue/rotational";
             if (host.exists(file)) {
-                return host.number(file).orElse(0) == 1 ? " (told as turning)" : " (not turning)";
+                return host.number(file).orElse(0) == 1 ? " (rotational)" : " (non-rotational)";
             }
         }
         return "";
@@ -106,14 +108,14 @@ final class DiskChecks {
                     found,
                     "more than berth.archive.low.storage, "
                             + Text.bytes(least)
-                            + ": below it clients hold new calls back",
-                    "make room there, or another disk");
+                            + ": below that, clients hold back new calls",
+                    "free up space, or use another disk");
         }
         return Finding.okOrWarning(
                 usable >= 16 * least,
                 found,
                 Text.bytes(16 * least),
-                "make room there, or another disk");
+                "free up space, or use another disk");
     }
 
     private Finding sync(final Host host, final Wanted wanted) {
@@ -122,21 +124,21 @@ final class DiskChecks {
             times = disk.syncTimesNs(host.path(existing(host, wanted.needs().nodeDir())));
         } catch (final IOException ex) {
             return Finding.fail(
-                    "can't be tried: " + ex.getMessage(), "a writable disk", "berth.node.dir");
+                    "cannot be tested: " + ex.getMessage(), "a writable disk", "berth.node.dir");
         }
         final long median = times[times.length / 2];
         final long p99 = times[Math.min(times.length - 1, times.length * 99 / 100)];
         final String found =
                 String.format(
-                        "of %s forced writes of 256 B the median took %s, the 99th percentile %s",
+                        "of %s synced writes of 256 B the median took %s, the 99th percentile %s",
                         times.length, Text.ms(median), Text.ms(p99));
         if (wanted.needs().fileSyncLevel() == 0) {
-            return Finding.ok(found + "; berth.file.sync.level 0 waits for none");
+            return Finding.ok(found + "; berth.file.sync.level 0 does not wait for syncs");
         }
         final String how = "a disk with a cache that survives a power loss";
         if (p99 > STALLING_SYNC_NS) {
             return Finding.fail(
-                    found, "below a heartbeat time-out: it stops the node's thread", how);
+                    found, "below the heartbeat timeout: a sync blocks the node's thread", how);
         }
         return Finding.okOrWarning(
                 p99 <= SLOW_SYNC_NS, found, "the 99th percentile within 10 ms", how);
@@ -149,8 +151,8 @@ final class DiskChecks {
         return Finding.okOrWarning(
                 bytes > 0 || ratio <= 5 || !wanted.lowLatency(),
                 bytes > 0
-                        ? "begins at " + Text.bytes(bytes)
-                        : "begins at " + ratio + " % of the memory",
+                        ? "starts at " + Text.bytes(bytes)
+                        : "starts at " + ratio + " % of the memory",
                 "vm.dirty_background_ratio at most 5: little is written back at a time",
                 "sysctl vm.dirty_background_ratio=5 vm.dirty_ratio=40");
     }

@@ -30,7 +30,7 @@ final class IdleCpuChecks {
                         || governors.equals(Set.of("performance"))
                         || !wanted.lowLatency(),
                 governors.isEmpty()
-                        ? "none: host or firmware decide on the frequency"
+                        ? "none: the host or firmware controls the frequency"
                         : String.join(" ", governors),
                 "performance",
                 "cpupower frequency-set -g performance, or cpufreq.default_governor=performance on"
@@ -58,7 +58,7 @@ final class IdleCpuChecks {
                 polls
                         ? "idle=poll"
                         : deepest == 0
-                                ? "none told (" + driver.orElse("no") + " driver)"
+                                ? "not reported (driver: " + driver.orElse("no") + ")"
                                 : "down to " + name + ", " + deepest + " us to wake up";
         return Finding.okOrWarning(
                 polls || deepest <= DEEPEST_US || !wanted.lowLatency(),
@@ -76,10 +76,10 @@ final class IdleCpuChecks {
         return Finding.okOrWarning(
                 !balanced || !wanted.lowLatency() || isolated,
                 balanced
-                        ? "irqbalance moves them" + (isolated ? ", isolated cores left out" : "")
+                        ? "irqbalance moves them" + (isolated ? ", except to isolated cores" : "")
                         : "not moved by irqbalance",
                 "none on the cores of a node",
-                "IRQBALANCE_BANNED_CPULIST, or isolated cores, which irqbalance leaves out");
+                "IRQBALANCE_BANNED_CPULIST, or isolated cores, which irqbalance skips");
     }
 
     private static Finding kernel(final Host host, final Wanted wanted) {

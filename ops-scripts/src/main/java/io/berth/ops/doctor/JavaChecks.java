@@ -35,7 +35,7 @@ final class JavaChecks {
     private static List<Finding> options(final Host host, final Wanted wanted) {
         final List<String> nodes = host.javaProcesses(MAIN_CLASS);
         if (nodes.isEmpty()) {
-            return List.of(Finding.ok("no node runs here; options: docs/low-latency.md"));
+            return List.of(Finding.ok("no node is running here; options: docs/low-latency.md"));
         }
         final List<Finding> findings = new ArrayList<>();
         for (final String pid : nodes) {
@@ -104,8 +104,8 @@ final class JavaChecks {
             return List.of(
                     Finding.ok(
                             wanted.lowLatency()
-                                    ? "no node runs here"
-                                    : "threads of this profile park and need none"));
+                                    ? "no node is running here"
+                                    : "not needed: the threads of this profile do not busy-spin"));
         }
         return nodes.stream().map(pid -> pinningOf(host, pid, wanted)).toList();
     }
@@ -134,7 +134,7 @@ final class JavaChecks {
         }
         final String found =
                 String.format(
-                        "node with pid %s: %s of %s spinning threads have a processor of their own%s%s",
+                        "node with pid %s: %s of %s spinning threads have a dedicated CPU%s%s",
                         pid,
                         taken.size(),
                         seen,
@@ -143,7 +143,7 @@ final class JavaChecks {
         return Finding.okOrWarning(
                 loose.isEmpty() && shared.isEmpty(),
                 found,
-                "each on an isolated processor of its own",
+                "each on a dedicated, isolated CPU",
                 "bin/pin-node PID FIRST_CPU REST_CPUS (docs/low-latency.md)");
     }
 }

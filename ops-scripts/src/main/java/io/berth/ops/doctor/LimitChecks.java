@@ -26,7 +26,7 @@ final class LimitChecks {
         final long needed = FILES_OF_A_NODE + (long) FILES_PER_SESSION * wanted.needs().sessions();
         final String found = soft == Long.MAX_VALUE ? "unlimited" : soft + " for each process";
         final String how =
-                "LimitNOFILE=65536 of systemd, or ulimit -n 65536; --ulimit for containers";
+                "LimitNOFILE=65536 in the systemd unit, or ulimit -n 65536; --ulimit for containers";
         return soft >= needed
                 ? Finding.ok(found)
                 : Finding.fail(
@@ -43,7 +43,7 @@ final class LimitChecks {
                 : Finding.fail(
                         found,
                         THREADS_OF_A_NODE + " for each node",
-                        "TasksMax of systemd, --pids-limit for containers, or ulimit -u");
+                        "TasksMax in the systemd unit, --pids-limit for containers, or ulimit -u");
     }
 
     private static long limit(final Host host, final String name) {
@@ -69,7 +69,7 @@ final class LimitChecks {
         return Finding.okOrWarning(
                 !dataInside,
                 "in a container" + (dataInside ? ", with the node's directory inside it" : ""),
-                "the node's directory on a volume: what is in the container goes with it",
+                "the node's directory on a volume: data inside a container is deleted with it",
                 "--volume for berth.node.dir, --network host, --cpuset-cpus, --shm-size, --ulimit"
                         + " nofile");
     }

@@ -41,7 +41,7 @@ final class MemoryChecks {
                         : Math.min(available, limit.orElse(Long.MAX_VALUE));
         final long needed = HEAP_AND_JVM + wanted.needs().sharedMemoryBytes();
         final String found =
-                (available < 0 ? "not told" : Text.bytes(available) + " available")
+                (available < 0 ? "not reported" : Text.bytes(available) + " available")
                         + (limit.isPresent()
                                 ? ", limited to " + Text.bytes(limit.getAsLong())
                                 : "");
@@ -81,7 +81,7 @@ final class MemoryChecks {
         return Finding.okOrWarning(
                 type.equals("tmpfs") || type.equals("ramfs") || type.equals("hugetlbfs"),
                 found + " (" + type + ")",
-                "a tmpfs: on a disk every write of a message may wait for it",
+                "a tmpfs: on a disk, writing a message can block on I/O",
                 "berth.aeron.dir below /dev/shm");
     }
 
@@ -92,8 +92,7 @@ final class MemoryChecks {
         return Finding.okOrWarning(
                 mode.equals("madvise") || !wanted.lowLatency(),
                 "transparent " + mode + ", of shared memory " + shared + ", reserved " + reserved,
-                "transparent madvise: a heap that asks for them has them, and nothing else stalls"
-                        + " for them",
+                "transparent madvise: the heap gets huge pages on request, and nothing else stalls for them",
                 "echo madvise > " + HUGE + "enabled, and -XX:+UseTransparentHugePages");
     }
 
@@ -129,8 +128,8 @@ final class MemoryChecks {
                 nodes.size()
                         + " nodes, this process on several"
                         + (balancing ? ", pages moved between them" : ""),
-                "all of a node on the one that has the network card; kernel.numa_balancing=0",
-                "numactl --cpunodebind=0 --membind=0, or NUMAPolicy=bind NUMAMask=0 of systemd;"
+                "each Berth node on the NUMA node of its network card; kernel.numa_balancing=0",
+                "numactl --cpunodebind=0 --membind=0, or NUMAPolicy=bind NUMAMask=0 in the systemd unit;"
                         + " sysctl kernel.numa_balancing=0");
     }
 
@@ -141,7 +140,7 @@ final class MemoryChecks {
                 devices == 0 || swappiness <= MOST_SWAPPINESS || !wanted.lowLatency(),
                 devices == 0 ? "none" : devices + " devices, swappiness " + swappiness,
                 "none, or vm.swappiness at most " + MOST_SWAPPINESS,
-                "swapoff -a, or sysctl vm.swappiness=1; MemorySwapMax=0 of systemd");
+                "swapoff -a, or sysctl vm.swappiness=1; MemorySwapMax=0 in the systemd unit");
     }
 
     /** Term buffers are sparse files, so their promise is kept page by page. */

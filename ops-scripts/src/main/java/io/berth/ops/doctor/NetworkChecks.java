@@ -22,12 +22,12 @@ final class NetworkChecks {
         final long most = host.number("/proc/sys/net/core/" + setting).orElse(-1);
         final long asked = wanted.needs().socketBufferLength();
         if (most < 0) {
-            return Finding.ok("net.core." + setting + " is not told here");
+            return Finding.ok("net.core." + setting + " is not reported");
         }
         return Finding.okOrWarning(
                 most >= asked,
                 "net.core." + setting + " " + most,
-                asked + ", which the profile asks for: a burst that does not fit is sent again",
+                asked + ", which the profile requests: a burst that does not fit is retransmitted",
                 "sysctl net.core." + setting + "=" + Math.max(asked, 4 << 20));
     }
 
@@ -52,7 +52,8 @@ final class NetworkChecks {
                 small.isEmpty(),
                 String.join(", ", all),
                 String.format(
-                        "%s on %s if nodes use it: larger datagrams go in fragments, and one lost fragment loses all",
+                        "%s on %s if nodes use it: larger datagrams are fragmented,"
+                                + " and one lost fragment loses the whole datagram",
                         needed, String.join(" ", small)),
                 "ip link set dev … mtu 1500, or more in the tunnel's outer network");
     }
@@ -64,7 +65,7 @@ final class NetworkChecks {
                         .filter(line -> line.startsWith("Udp:"))
                         .toList();
         if (lines.size() < 2) {
-            return Finding.ok("not told here");
+            return Finding.ok("not reported");
         }
         final List<String> names = List.of(lines.get(0).split("\\s+"));
         final String[] values = lines.get(1).split("\\s+");
@@ -75,9 +76,9 @@ final class NetworkChecks {
         final long lost = number(values, receive) + number(values, send);
         return Finding.okOrWarning(
                 lost == 0 || lost < in / 100_000,
-                lost + " for lack of buffers since the start, of " + in,
+                lost + " for lack of buffers since boot, of " + in,
                 "fewer than one in 100000",
-                "larger buffers (above), and more processors for whoever was slow to read");
+                "larger buffers (above), and more CPUs for the process that reads too slowly");
     }
 
     private static long number(final String[] values, final int index) {
@@ -86,7 +87,7 @@ final class NetworkChecks {
 
     private static Finding ports(final Host host, final Wanted wanted) {
         if (!wanted.configured()) {
-            return Finding.ok("looked at with --config");
+            return Finding.ok("checked only with --config");
         }
         return wanted.needs()
                 .portProblem()
@@ -95,8 +96,8 @@ final class NetworkChecks {
                                 Finding.fail(
                                         problem,
                                         "free ports on addresses of this machine",
-                                        "berth.cluster.members, or end what uses the port (a node"
-                                                + " of this configuration that runs uses its own)"))
-                .orElseGet(() -> Finding.ok("all of this node are free"));
+                                        "berth.cluster.members, or stop the process that uses the port (it may be this node,"
+                                                + " if it is running)"))
+                .orElseGet(() -> Finding.ok("all ports of this node are free"));
     }
 }

@@ -52,7 +52,7 @@ public record HostAddress(String host, int port) {
             final String literal = InetAddress.getByName(host).getHostAddress();
             return new HostAddress(literal.contains(":") ? "[" + literal + "]" : literal, port);
         } catch (final UnknownHostException ex) {
-            throw new UserError(option + ": no address is known for '" + host + "'", ex);
+            throw new UserError(option + ": cannot resolve '" + host + "'", ex);
         }
     }
 
@@ -66,9 +66,9 @@ public record HostAddress(String host, int port) {
         if (all.stream().map(HostAddress::isLoopback).distinct().count() != 1) {
             throw new UserError(
                     option
-                            + ": "
+                            + ": the nodes cannot reach each other at "
                             + all
-                            + " are not addresses at which the nodes reach each other: give those of their network");
+                            + ": use their network addresses");
         }
         return all;
     }

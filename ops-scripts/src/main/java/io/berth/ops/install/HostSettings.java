@@ -87,7 +87,7 @@ public final class HostSettings {
                     draft,
                     isNew()
                             ? List.of(
-                                    "# Every key: configuration.md of Berth's documents. A change counts from the next start.")
+                                    "# Berth's configuration.md lists all keys. Changes take effect at the next start.")
                             : TextFile.lines(file, MOST_BYTES));
             PropertiesFile.update(draft, news);
             final ProcessProperties written = read(draft);
@@ -98,7 +98,7 @@ public final class HostSettings {
                                     key
                                             + ": '"
                                             + PlainText.printable(value)
-                                            + "' can't stand in a settings file: leave out quotes, comment signs and line ends");
+                                            + "' is not allowed in a settings file: remove quotes, comment characters and line breaks");
                         }
                     });
             check.accept(draft);

@@ -77,7 +77,7 @@ public final class Terminal implements AutoCloseable {
             }
             frame.append(PLAIN).append('\n');
         }
-        out.print(frame.append(CLEAR_LINE).append("q ends"));
+        out.print(frame.append(CLEAR_LINE).append("q quits"));
         out.flush();
     }
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Makes the lines of the view from the last looks at a cell. */
 public final class TopScreen {
-    static final String WRONG = "WRONG     ";
+    static final String WRONG = "WARN      ";
 
     /** Workers tell of booked runs once a second: a shorter time would make rates jump. */
     private static final Duration WINDOW = Duration.ofSeconds(10);
@@ -79,7 +79,7 @@ public final class TopScreen {
         }
         cut(problems, Math.max(MOST_PROBLEMS, rows / 6)).forEach(line -> lines.add(WRONG + line));
         if (problems.isEmpty()) {
-            lines.add("wrong     nothing");
+            lines.add("warnings  none");
         }
         if (cell != null) {
             addSummary(cell, rates, lines);
@@ -95,12 +95,14 @@ public final class TopScreen {
     private static void addProblems(
             final CellOverview cell, final Rates rates, final List<String> problems) {
         if (cell.workerStates().getOrDefault("active", 0L) == 0) {
-            problems.add("no worker takes calls");
+            problems.add("no worker accepts calls");
         }
         for (final WorkerUse one : cell.workers()) {
             if (one.cpu().faulty()) {
                 problems.add(
-                        "worker " + one.name() + " is FAULTY: its log names the fault of its host");
+                        "worker "
+                                + one.name()
+                                + " is FAULTY: see its log for the problem on its host");
             }
         }
         if (!rates.of(CellOverview::refusals).isEmpty()) {
@@ -113,13 +115,13 @@ public final class TopScreen {
             problems.add("calls were lost with their worker");
         }
         if (cell.sandboxStates().getOrDefault("stuck", 0L) > 0) {
-            problems.add("sandboxes are stuck: runs ignore their time limit");
+            problems.add("sandboxes are stuck: invocations keep running past their timeout");
         }
         for (final WorkerUse one : cell.workers()) {
             if (one.state() == WorkerState.DEAD || one.state() == WorkerState.DISCONNECTED) {
                 problems.add("worker " + one.name() + " is " + one.state());
             } else if (one.suspect() && !one.cpu().faulty()) {
-                problems.add("worker " + one.name() + " is avoided: starts fail there");
+                problems.add("worker " + one.name() + " is avoided: sandboxes fail to start there");
             }
         }
         for (final TenantUse one : cell.tenants()) {
@@ -129,7 +131,10 @@ public final class TopScreen {
         }
         for (final Rates.OfFunction one : rates.functions()) {
             if (one.now().failedStarts() > 0) {
-                problems.add("starts of " + one.name() + " fail: 'berth functions describe'");
+                problems.add(
+                        "sandboxes of "
+                                + one.name()
+                                + " fail to start: see 'berth functions describe'");
             } else if (one.now().queued() > 0
                     && one.now().reserved() >= 0
                     && one.now().inFlight() >= one.now().reserved()) {

@@ -59,7 +59,7 @@ class CallStoryTest {
     @Test
     void shouldSayThatACancelledBookingMayBeOneWhoseClientLeft() {
         assertEquals(
-                "booked COLD on w1 after 2 s, the booking is over: its client left, or it was cancelled",
+                "booked COLD on w1 after 2 s, the booking is over: its client disconnected, or it was cancelled",
                 story(InvocationState.CANCELLED, PlacementKind.COLD, RejectReason.NONE)
                         .get("outcome"));
     }
@@ -71,9 +71,9 @@ class CallStoryTest {
         assertEquals("booked COLD on w1 after 2 s, the booking is over", story.get("outcome"));
         assertEquals(
                 "TENANT_CONCURRENCY, tenant shop has 5 of 5 in flight", story.get("why queued"));
-        assertTrue(story.get("why cold").contains("60 s before, evicted"), story::toString);
+        assertTrue(story.get("why cold").contains("60 s earlier, evicted"), story::toString);
         assertTrue(
-                story.get("why this worker").contains("none was at hand in zone 2"),
+                story.get("why this worker").contains("no sandbox was available in zone 2"),
                 story::toString);
         assertTrue(
                 story.get("its sandbox").contains("of 3 workers policy least-loaded"),
@@ -81,7 +81,7 @@ class CallStoryTest {
         assertTrue(
                 story.get("booking")
                         .startsWith(
-                                "client 7 held the slot for 5 s; runs as its worker last told: 40, lately 2.5 ms each"),
+                                "client 7 held the slot for 5 s; runs reported by its worker: 40, recently 2.5 ms each"),
                 story::toString);
     }
 
@@ -172,7 +172,7 @@ class CallStoryTest {
                 "w1 (zone 1) was less loaded than the worker of the preferred sandbox, which had no free core; its load with this call was 1.50 (demand 3, available cores 2)",
                 story.get("why this worker"));
         assertEquals(
-                "started in the background, to move the function off an overloaded or slow worker, in 1 s; of 3 workers the policy chose one without a free core, so load decided for this one; suspect and faulty workers were avoided; it had 512 MB free and 0 of the function's sandboxes, of 0 in its zone",
+                "started in the background, to move the function off an overloaded or slow worker, in 1 s; of 3 workers the policy chose one without a free core, so this less loaded worker was used instead; suspect and faulty workers were avoided; the worker had 512 MB free and 0 of the function's sandboxes, of 0 in its zone",
                 story.get("its sandbox"));
         assertTrue(
                 story.get("later calls").endsWith("waited for CPU during 4 s of this one"),
@@ -198,7 +198,7 @@ class CallStoryTest {
                 late.get("request").contains("may have run the call under one of those"),
                 late::toString);
         assertEquals(
-                "CANCELLED after 7 s in the queue: its client needed no further booking, left, or cancelled it",
+                "CANCELLED after 7 s in the queue: its client needed no further booking, disconnected, or cancelled it",
                 story(
                                 InvocationState.CANCELLED,
                                 new ExplainedCall.Obstacle(

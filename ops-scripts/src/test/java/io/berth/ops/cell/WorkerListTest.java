@@ -79,7 +79,7 @@ class WorkerListTest {
                         "broken       4          4     4       0  0.00    1.2  FAULTY",
                         "dead         -          -     -       -     -      -  not reported",
                         "older        -          -     -       -     -      -  not reported",
-                        "FAULTY: worker broken cannot start processes; its log names the fault of its host"),
+                        "FAULTY: worker broken cannot start processes; see its log for the problem on its host"),
                 lines.subList(6, lines.size()));
     }
 

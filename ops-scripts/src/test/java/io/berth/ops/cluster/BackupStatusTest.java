@@ -25,13 +25,15 @@ class BackupStatusTest {
 
     @Test
     void shouldSayWhereTheNewestLiesAndWhatIsWrong() {
-        final String newest = "backups: the newest is of 1970-01-01T00:01:00Z, on node 0";
+        final String newest = "backups: the newest is from 1970-01-01T00:01:00Z, on node 0";
 
-        assertEquals("backups: no node writes any (berth.backup.interval)", of(65, 0, 0, 0, 0));
+        assertEquals(
+                "backups: not enabled on any node (berth.backup.interval)", of(65, 0, 0, 0, 0));
         assertEquals("backups: none yet", of(65, 10, 0, 0, 0));
         assertEquals(newest + ", node 2", of(65, 10, 60, 60, 1));
         assertEquals(newest + ", node 2; the next is OVERDUE", of(81, 10, 60, 60, 0));
         assertEquals(
-                newest + " ALONE; FAILED on node 2: the log there says why", of(65, 10, 60, 50, 1));
+                newest + " ALONE; FAILED on node 2: see the node's log for the cause",
+                of(65, 10, 60, 50, 1));
     }
 }

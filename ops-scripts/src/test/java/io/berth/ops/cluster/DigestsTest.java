@@ -64,13 +64,14 @@ class DigestsTest {
                                 node(1, false, -1, 0, 0),
                                 node(2, true, 512, 11, 13))));
         assertEquals(
-                "digests are shown by node 0 alone; not so far in the log: node 1",
+                "digests are shown by node 0 alone; behind in the Raft log: node 1",
                 Digests.describe(List.of(node(0, true, 512, 11, 13), node(1, true, 480, 9, 9))));
         assertEquals(
                 "digests are NOT equal on node 0, node 1, at one log position",
                 Digests.describe(List.of(node(0, true, 512, 11, 13), node(1, true, 512, 11, 14))));
         assertEquals(
-                "no node shows digests yet", Digests.describe(List.of(node(0, true, -1, 0, 0))));
+                "no node has published digests yet",
+                Digests.describe(List.of(node(0, true, -1, 0, 0))));
     }
 
     private static NodeView node(

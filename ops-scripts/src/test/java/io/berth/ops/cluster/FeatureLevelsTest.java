@@ -36,10 +36,10 @@ class FeatureLevelsTest {
                 "feature level 2; level 3 is not possible yet: node 1 runs an older version",
                 describe(node(0, 2, 2, 3), node(1, 2, 2, 2)));
         assertEquals(
-                "feature level 1; level 3 is not possible yet: node 0 does not run",
+                "feature level 1; level 3 is not possible yet: node 0 is not running",
                 describe(node(0, -1, -1, -1), node(1, 1, 1, 3)));
         assertEquals(
-                "feature level 2; level 3 takes force with the next leader, at the latest when all nodes have been restarted",
+                "feature level 2; level 3 takes effect with the next leader, at the latest when all nodes have been restarted",
                 describe(node(0, 2, 3, 3), node(1, 2, 3, 3)));
     }
 

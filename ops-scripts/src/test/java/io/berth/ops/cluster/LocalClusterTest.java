@@ -83,7 +83,9 @@ class LocalClusterTest {
         final String line =
                 assertThrows(UserError.class, () -> LocalCluster.create(context())).getMessage();
 
-        assertTrue(line.startsWith(directory + " holds 'keys', which is not of a cluster"), line);
+        assertTrue(
+                line.startsWith(directory + " contains 'keys', which does not belong to a cluster"),
+                line);
         assertEquals("mine", Files.readString(mine));
     }
 
@@ -184,10 +186,10 @@ class LocalClusterTest {
             rest.closeOwn();
             assertTrue(process.isAlive());
             assertEquals(
-                    "a part of the cluster in "
+                    "part of the cluster in "
                             + directory
-                            + " runs, and would differ: berth.worker.memory.mb=1024 (was 512);"
-                            + " leave that option out, or 'berth cluster stop' first",
+                            + " is running with different settings: berth.worker.memory.mb=1024 (was 512);"
+                            + " omit that option, or run 'berth cluster stop' first",
                     assertThrows(
                                     UserError.class,
                                     () -> LocalCluster.create(context().workerMemoryMb(1024)))

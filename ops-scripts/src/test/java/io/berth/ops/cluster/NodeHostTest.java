@@ -103,7 +103,7 @@ class NodeHostTest {
 
         assertThrows(CheckFailed.class, () -> host(1).skip(4096, "0@" + ENTRY));
         assertRefused("stopped at position 4096, not at 64", () -> host(1).skip(64, null));
-        assertRefused("stopped at no entry", () -> host(0).skip(4096, null));
+        assertRefused("has not stopped at a log entry", () -> host(0).skip(4096, null));
         assertRefused("--seen", () -> host(1).skip(64, "0,2@" + ENTRY));
         assertRefused("--seen", () -> host(1).skip(4096, "7,8@" + ENTRY));
         assertRefused("--seen", () -> host(1).skip(4096, "0,2"));
@@ -162,7 +162,7 @@ class NodeHostTest {
         host(0).backup(backup);
 
         try (NodeLocks running = NodeLocks.ofData(data(1))) {
-            assertRefused("needs the node stopped", () -> host(1).restore(backup));
+            assertRefused("stop the node first", () -> host(1).restore(backup));
         }
         assertRefused("such as " + backup, () -> host(1).restore(backup.getParent()));
         assertRefused("move it first", () -> host(2).restore(backup));

@@ -21,10 +21,9 @@ class SnapshotSpaceTest {
                         () -> SnapshotSpace.check(List.of(0, 2), DIRECTORY, 30 * MIB, 31 * MIB));
 
         assertEquals(
-                "no snapshot taken: the disk of node 0, node 2 has 30 MiB free, a snapshot wants"
-                        + " 31 MiB: make room in "
-                        + DIRECTORY
-                        + " or beside it",
+                "no snapshot taken: the disk of node 0, node 2 has 30 MiB free, a snapshot needs"
+                        + " 31 MiB: free up space on the disk of "
+                        + DIRECTORY,
                 refusal.getMessage());
     }
 

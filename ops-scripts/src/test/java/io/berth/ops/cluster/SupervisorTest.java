@@ -53,7 +53,7 @@ class SupervisorTest {
 
         await(() -> supervisor.restarts(process) >= 2);
 
-        assertTrue(events.get(0).contains("ended with code 1"), events.get(0));
+        assertTrue(events.get(0).contains("exited with code 1"), events.get(0));
         assertTrue(events.get(0).contains("went wrong"), events.get(0));
     }
 
@@ -84,7 +84,7 @@ class SupervisorTest {
 
         assertEquals(
                 List.of(
-                        "it is not started again, its configuration is wrong:"
+                        "it is not restarted because its configuration is invalid:"
                                 + " berth.node.id must be a number"),
                 events);
         assertEquals(0, supervisor.restarts(process));
@@ -109,7 +109,7 @@ class SupervisorTest {
 
         await(() -> supervisor.restarts(process) >= 1);
 
-        assertTrue(events.get(0).contains("ended with SIGKILL"), events.get(0));
+        assertTrue(events.get(0).contains("killed with SIGKILL"), events.get(0));
     }
 
     @Test

@@ -111,14 +111,14 @@ class SetUpCommandTest {
             value = {
                 "node init --nodes 127.0.0.1 | --operator is missing",
                 "node init --open --nodes 127.0.0.1,127.0.0.2 | this host has 2 of the addresses",
-                "node init --open --nodes 127.0.0.1,192.0.2.1 | give those of their network",
+                "node init --open --nodes 127.0.0.1,192.0.2.1 | use their network addresses",
                 "node init --open --nodes 127.0.0.1,127.0.0.1:20114 | 5 apart",
                 "node init --open --nodes 0.0.0.0 | not the address of one host",
                 "node init --open --nodes 10.0.1 | not the address of one host",
                 "node init --open --nodes ::1 --id 1 | --id is 0 to 0",
                 "node init --open --nodes ::1 --http 80 | berth.http.address=80 is not allowed",
                 "worker join w --nodes 127.0.0.1 --zone 64 | berth.worker.zone=64 is not allowed",
-                "worker join #w --nodes 127.0.0.1 | stand in a settings file"
+                "worker join #w --nodes 127.0.0.1 | not allowed in a settings file"
             })
     void shouldSayInOneLineWhatIsWrongAndWriteNoSettings(final String line, final String cause) {
         final String said = run(2, line);

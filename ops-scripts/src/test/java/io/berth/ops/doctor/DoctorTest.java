@@ -109,7 +109,7 @@ class DoctorTest {
                 "sys/devices/system/cpu/cpu2/cpuidle/state1/latency | 133 | c-states | WARNING |"
                         + " 133 us",
                 "sys/fs/cgroup/berth.slice/node.service/cpu.max | 400000 100000 | cpu quota | FAIL"
-                        + " | 4.0 processors",
+                        + " | 4.0 CPUs",
                 "sys/fs/cgroup/berth.slice/memory.max | 67108864 | memory | FAIL | limited to 64"
                         + " MiB",
                 "sys/fs/cgroup/berth.slice/node.service/pids.max | 64 | threads | FAIL | 64",
@@ -128,7 +128,7 @@ class DoctorTest {
                 "proc/sys/net/core/rmem_max | 212992 | receive buffers | WARNING | 212992",
                 "proc/sys/net/core/wmem_max | 212992 | send buffers | WARNING | 212992",
                 "sys/class/net/eth0/mtu | 1400 | mtu | WARNING | eth0 1400",
-                "proc/77/comm | bash | clock sync | WARNING | nothing found",
+                "proc/77/comm | bash | clock sync | WARNING | no time synchronisation",
                 "proc/self/timerslack_ns | 5000000 | timer slack | WARNING | 5000.0 us",
                 "sys/devices/system/clocksource/clocksource0/current_clocksource | hpet | clock"
                         + " source | FAIL | hpet",
@@ -142,7 +142,7 @@ class DoctorTest {
                         + "tmpfs /dev/shm tmpfs rw 0 0 | file system | WARNING | sync",
                 "proc/self/mounts | /dev/sda1 / ext4 rw 0 0 | shared memory | WARNING | ext4",
                 "proc/sys/kernel/osrelease | 4.19.0-amd64 | kernel | WARNING | 4.19",
-                "proc/88/comm | irqbalance | interrupts | OK | isolated cores left out",
+                "proc/88/comm | irqbalance | interrupts | OK | except to isolated cores",
             })
     void shouldNameWhatIsWrong(
             final String file,
@@ -244,7 +244,7 @@ class DoctorTest {
         assertTrue(
                 finding.found()
                         .endsWith(
-                                "1 of 3 spinning threads have a processor of their own, not pinned"
+                                "1 of 3 spinning threads have a dedicated CPU, not pinned"
                                         + " berth-consensus, sharing berth-sender"),
                 finding.toLine());
     }
@@ -275,7 +275,7 @@ class DoctorTest {
         final Finding finding = finding(NodeProfile.DEV, "stolen time");
 
         assertEquals(Level.WARNING, finding.level());
-        assertTrue(finding.found().startsWith("can't be told"), finding.toLine());
+        assertTrue(finding.found().startsWith("cannot be determined"), finding.toLine());
     }
 
     @Test

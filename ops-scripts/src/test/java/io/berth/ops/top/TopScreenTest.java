@@ -94,8 +94,8 @@ class TopScreenTest {
         assertShows(
                 "placed/s 150 (warm 150)",
                 "p50, p99 wait <2.5 ms, <2.5 ms run <2.5 ms, <2.5 ms start <2.5 ms, <2.5 ms",
-                "WRONG worker w is DEAD",
-                "WRONG calls wait at the limit of tenant t",
+                "WARN worker w is DEAD",
+                "WARN calls wait at the limit of tenant t",
                 "t/0?" + "f".repeat(19) + "~ 150 2 0 0 0 - 0",
                 "and 35 more",
                 "t 5 5 3",
@@ -104,8 +104,14 @@ class TopScreenTest {
 
     @Test
     void shouldGoOnWithoutALeaderAndNeverCompareTwo() {
-        screen.add(new CellLook(Instant.EPOCH, List.of(), null, null, List.of("no node leads")));
-        assertShows("WRONG no node leads");
+        screen.add(
+                new CellLook(
+                        Instant.EPOCH,
+                        List.of(),
+                        null,
+                        null,
+                        List.of("the cluster has no leader")));
+        assertShows("WARN the cluster has no leader");
         look(1, 2, 10);
         look(2, 4, 5_000);
         assertShows("placed/s 0");
@@ -138,7 +144,7 @@ class TopScreenTest {
                                 new CpuFigures(4_000, 4_000, 0, false, true)));
         look(1, 0, 0);
         assertShows(
-                "WRONG worker broken is FAULTY: its log names the fault of its host",
+                "WARN worker broken is FAULTY: see its log for the problem on its host",
                 "cpu load 2.00: demand 27, available 13.5 of 20 cores",
                 "waiting 123 (for CPU 120, for a start slot 3)",
                 "t/0?" + "f".repeat(18) + "~ 0 - 0 0 0 - 120 cpu",

@@ -132,7 +132,7 @@ class CellByAddressTest {
             final Said said =
                     run("cluster " + command, "--ingress", ingress, "--key", dir.resolve("other"));
             assertEquals(1, said.code());
-            assertTrue(said.err().contains("the cell refuses"), said.err());
+            assertTrue(said.err().contains("the cluster refuses"), said.err());
         }
     }
 
@@ -173,7 +173,7 @@ class CellByAddressTest {
             final String out = ask("cluster rolling-restart").out();
 
             assertTrue(
-                    out.contains("node-1 starts anew within its process")
+                    out.contains("node-1 restarts within its process")
                             && out.contains("restarted 3 nodes"),
                     out);
             assertTrue(systemd.restarts(hosts.node(0)) > 0);
@@ -198,7 +198,7 @@ class CellByAddressTest {
         hosts.startNodes();
         hosts.awaitLeader(LIMIT);
         ask("cluster raise-epoch --epoch 2 --settle 0ms");
-        awaitStatus("cell epoch   2");
+        awaitStatus("epoch        2");
         ask("functions describe kept");
         awaitCode(hosts, 0);
         awaitStatus("keys: required");

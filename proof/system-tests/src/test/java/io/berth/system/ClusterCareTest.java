@@ -86,7 +86,7 @@ class ClusterCareTest {
         final UserError refusal = assertThrows(UserError.class, () -> rollingRestart().run());
 
         assertEquals(1, refusal.getMessage().lines().count());
-        assertTrue(refusal.getMessage().contains("does not run"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("is not running"), refusal.getMessage());
         assertEquals(before, other.identity());
         fleet.restartNode((leader + 1) % 3);
     }

@@ -60,7 +60,7 @@ class VersionsTest {
             berth(1, "delete @:2", "aliases elsewhere: live");
             berth(1, "set @:2 --memory 1", "only 'set --provisioned'");
             berth(0, "set @:2 --provisioned 1", "provisioned concurrency is 1");
-            berth(1, "alias @ live --provisioned 2", "more sandboxes than calls");
+            berth(1, "alias @ live --provisioned 2", "would exceed the concurrency limit");
             fleet.restartNodes(Signal.TERM);
             berth(0, "versions @", "1 (90%) and 2 (10%)");
             berth(0, "rollback @:live", "goes to version 1");

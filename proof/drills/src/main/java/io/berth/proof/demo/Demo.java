@@ -113,7 +113,8 @@ public final class Demo extends Harness {
         awaitQuiet(SETTLE_LIMIT);
         final CellStatus status = operator().status();
         step(
-                "all have ended; the state holds %d slots and %d waiting invocations, after %d log entries",
+                "all invocations have finished; the state holds %d slots and %d waiting invocations,"
+                        + " after %d log entries",
                 status.inFlight(), status.queued(), status.entries());
         return new DemoReport(
                 plan.size(),
@@ -166,11 +167,12 @@ public final class Demo extends Harness {
                 plan.functions().size(),
                 TimeUnit.NANOSECONDS.toSeconds(plan.lengthNs()));
         out.printf(
-                "  arrivals within a minute are those of a Poisson process of the trace's count, run times are drawn from%n"
-                        + "  the trace's percentiles; seed %d%n",
+                "  arrivals within a minute follow a Poisson process with the trace's count;"
+                        + " run times are drawn from%n  the trace's percentiles; seed %d%n",
                 plan.settings().seed());
         out.printf(
-                "  no run is longer than %d s of the trace (%d ms here): that shortened %d runs; keep-alive %d s, start-up %d ms of the trace%n",
+                "  runs are capped at %d s of trace time (%d ms here), which shortened %d runs;"
+                        + " keep-alive %d s, start-up %d ms of trace time%n",
                 plan.settings().runCapMs() / 1_000,
                 plan.settings().runCapMs() / factor,
                 plan.cappedRuns(),
@@ -192,8 +194,8 @@ public final class Demo extends Harness {
                 "node %d leads, term %d, seen %d ms after the kill",
                 next, cluster().view(next).term(), seenMs);
         final long againNs = System.nanoTime() + DOWN.toNanos();
-        await("the node to be missed for a while", () -> isPast(againNs));
-        step("started node %d again", former.node());
+        await("the node's planned downtime", () -> isPast(againNs));
+        step("restarted node %d", former.node());
         final long catchUpMs = startAgain(former.node());
         step(
                 "node %d has caught up with the log after %d ms, as %s",

@@ -105,7 +105,7 @@ public record DemoReport(
         line(
                 out,
                 "lost",
-                "%d (%d unanswered, %d lost ends)",
+                "%d (%d unanswered, %d lost outcomes)",
                 lost(),
                 unanswered(),
                 tally.lostEnds());
@@ -133,7 +133,9 @@ public record DemoReport(
         line(
                 out,
                 "digests",
-                soundness.digestsEqual() ? "equal on all nodes" : "not shown equal by all nodes");
+                soundness.digestsEqual()
+                        ? "equal on all nodes"
+                        : "not confirmed equal on all nodes");
         out.println("  " + soundness.history().toText());
         line(out, "machine", "%s", Machine.describe());
     }

@@ -37,7 +37,7 @@ public final class Evenness {
     /** The mean and the highest load of each worker. */
     String loadsText() {
         if (loads.isEmpty()) {
-            return "no worker has reported any";
+            return "no worker has reported its load";
         }
         return loads.values().stream()
                         .map(

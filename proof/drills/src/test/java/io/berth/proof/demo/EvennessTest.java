@@ -35,7 +35,7 @@ class EvennessTest {
     void shouldSayThatNoWorkerHasReported() {
         evenness.add(Map.of());
 
-        assertEquals("no worker has reported any", evenness.loadsText());
+        assertEquals("no worker has reported its load", evenness.loadsText());
         assertEquals(0, evenness.toMap().get("samples"));
     }
 
