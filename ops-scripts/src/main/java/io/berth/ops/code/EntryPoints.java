@@ -169,9 +169,9 @@ final class EntryPoints {
             throw new BadCode(
                     given.handler() == null
                             ? "no handler is found in the code: name it, as in --handler app.handler for 'def handler(event, context)' in app.py, or add an executable 'bootstrap'"
-                            : "no file of the code fits --handler "
+                            : "no file in the code matches --handler "
                                     + given.handler()
-                                    + ": it is FILE.FUNCTION without the file's ending, or a Java class; if it is right, give --runtime");
+                                    + ": use FILE.FUNCTION without the file extension, or a Java class; if the handler is correct, give --runtime");
         }
         final Set<EntryPoint> best = found.get(found.firstKey());
         if (best.size() > 1) {

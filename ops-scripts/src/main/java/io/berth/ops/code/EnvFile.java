@@ -39,7 +39,7 @@ public final class EnvFile {
         try {
             return new EnvFile(file, TextFile.lines(file, MOST_BYTES)).variables();
         } catch (final CharacterCodingException ex) {
-            throw new UserError(file + " is no text in UTF-8: save it so", ex);
+            throw new UserError(file + " is not UTF-8 text: save it as UTF-8", ex);
         } catch (final IOException ex) {
             throw new UserError("cannot read " + file + ": " + Errors.reason(ex), ex);
         }

@@ -105,9 +105,9 @@ public final class LocalCode implements AutoCloseable {
                                 .orElseThrow();
                 archive = new SourceTree(inner).pack(zip);
                 notes.accept(
-                        "all of the zip lies in "
+                        "all files of the zip are in "
                                 + PlainText.printable(folder)
-                                + ", so that is taken as the code");
+                                + ", so that directory is used as the code");
             }
         } else {
             archive = new SourceTree(path).pack(zip);
@@ -119,7 +119,9 @@ public final class LocalCode implements AutoCloseable {
                 && archive.names().stream().noneMatch(name -> name.endsWith(".jar"))) {
             notes.accept(
                     PlainText.printable(
-                            "no file of the code fits " + entry + ": the function may not start"));
+                            "no file in the code matches "
+                                    + entry
+                                    + ": the function may not start"));
         }
     }
 
@@ -130,7 +132,7 @@ public final class LocalCode implements AutoCloseable {
         final String name = path.getFileName().toString().toLowerCase(Locale.ROOT);
         if (name.matches(".*\\.(tar|tgz|gz|xz|7z|rar|java|ts|go|rs)")) {
             throw new BadCode(
-                    "code is a directory, a zip, a jar or a script: unpack or compile this first");
+                    "code must be a directory, a zip, a jar or a script: unpack or compile this first");
         }
         try (InputStream in = Files.newInputStream(path)) {
             return name.matches(".*\\.(zip|jar)")
@@ -158,7 +160,7 @@ public final class LocalCode implements AutoCloseable {
     private void checkBootstrap() throws IOException {
         if (!entry.isIn(archive.names())) {
             throw new BadCode(
-                    "runtime provided runs the file 'bootstrap' at the top of the code, and there is none");
+                    "the runtime 'provided' needs a file 'bootstrap' at the top of the code, and there is none");
         }
         archive.read(
                 Archive.BOOTSTRAP::equals,
@@ -168,7 +170,7 @@ public final class LocalCode implements AutoCloseable {
                     if (!firstLine.startsWith("\177ELF")
                             && (!firstLine.startsWith("#!") || firstLine.contains("\r"))) {
                         throw new BadCode(
-                                "'bootstrap' is a program for Linux, or a script that begins with #! and is saved with LF line ends and no byte order mark");
+                                "'bootstrap' must be a Linux executable, or a script that begins with #! and is saved with LF line ends and no byte order mark");
                     }
                 });
     }

@@ -43,13 +43,14 @@ final class CallAdvice {
     /** Returns one line, or an empty string if there is no advice. */
     static String after(final InvokeTool.Answer answer, final String tenant, final String name) {
         return switch (answer.reason()) {
-            case START_FAILED -> "what it printed: berth logs " + tenant + "/" + name;
-            case TIMED_OUT -> "the function's time limit is its setting --timeout";
+            case START_FAILED -> "to see the function's output: berth logs " + tenant + "/" + name;
+            case TIMED_OUT ->
+                    "the function timed out; to allow more time, raise its setting --timeout";
             case PAYLOAD_TOO_LARGE ->
-                    "the cell's limit: berth policy show, berth policy set --max-payload";
+                    "to see or raise the cluster's payload limit: berth policy show, berth policy set --max-payload";
             case FUNCTION_ERROR ->
                     ResultAttributes.TOO_LARGE.equals(answer.errorType())
-                            ? "a function that streams can give 200 MiB to 'berth invoke --stream'"
+                            ? "the response is too large; a streaming function can return up to 200 MiB to 'berth invoke --stream'"
                             : "";
             default -> "";
         };

@@ -16,31 +16,32 @@ final class CodeOptions extends SettingOptions {
             names = "--runtime",
             paramLabel = "NAME",
             description =
-                    "python, node, java, or provided: the code has an executable 'bootstrap' (default: found in the code).")
+                    "python, node, java, or provided for code with an executable 'bootstrap' (default: detected in the code).")
     private String runtime;
 
     @Option(
             names = "--env",
             paramLabel = "NAME=VALUE",
-            description = "A variable of its environment; repeatable.")
+            description = "Set an environment variable; repeatable.")
     private List<String> variables;
 
     @Option(
             names = "--env-file",
             paramLabel = "FILE",
-            description = "Lines of NAME=VALUE; repeatable. --env counts before them.")
+            description =
+                    "Read environment variables from lines of NAME=VALUE; repeatable. --env overrides them.")
     private List<Path> files;
 
     @Option(
             names = "--unset-env",
             paramLabel = "NAME",
-            description = "Takes a variable away; repeatable.")
+            description = "Remove an environment variable; repeatable.")
     private List<String> unset;
 
     @Option(
             names = "--isolated",
             description =
-                    "Stores the jar of --handler JAR#CLASS in the cell, and runs it in a process of its own.")
+                    "Store the jar of --handler JAR#CLASS in the cluster, and run it in a separate process.")
     private Boolean isolated;
 
     /** A pipe can be read only once, but an update may have to start again. */
@@ -73,13 +74,13 @@ final class CodeOptions extends SettingOptions {
             final String[] parts = variable.split("=", 2);
             Checks.check(
                     parts.length == 2,
-                    "--env has the form NAME=VALUE; a file is named by --env-file");
+                    "--env must have the form NAME=VALUE; to read a file, use --env-file");
             // Java has put this in the place of bytes that its locale does not know.
             Checks.check(
                     !variable.contains("\uFFFD"),
                     "--env "
                             + parts[0]
-                            + ": letters beyond ASCII need a locale with UTF-8, or --env-file");
+                            + ": non-ASCII characters need a UTF-8 locale, or --env-file");
             environment.put(parts[0].strip(), parts[1]);
         }
         given(unset, List.<String>of()).forEach(name -> environment.remove(name.strip()));

@@ -22,21 +22,21 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explain",
         description = {
-            "Says why a call was refused, queued or cold, and why it went to its worker.",
-            "Of a function: its last calls, and its last refusals with their reasons. Exits with 1 where the leader knows no such call or function."
+            "Explains why a call was rejected, was queued or had a cold start, and why its worker was chosen.",
+            "For a function, lists its recent calls and rejections with their reasons. Exits with 1 if the leader does not know the call or function."
         })
 public final class ExplainCommand extends CellCommand {
     @Parameters(
             index = "0",
             paramLabel = "ID|FUNCTION",
             description =
-                    "A call as 'berth invoke' and 'berth invocations list' show it, or a function as NAME or TENANT/NAME.")
+                    "A call ID as printed by 'berth invoke' or 'berth invocations list', or a function as NAME or TENANT/NAME.")
     private String subject;
 
     @Option(
             names = "--tenant",
             paramLabel = "TENANT",
-            description = "Account that owns the function (default: default).")
+            description = "Tenant that owns the function (default: default).")
     private String tenant;
 
     private CallId id;
@@ -64,7 +64,7 @@ public final class ExplainCommand extends CellCommand {
             throw new CheckFailed(
                     "the leader knows no call "
                             + id
-                            + ": newer calls have taken its place, it never reached the cell, or it is another tenant's; 'berth explain FUNCTION' shows the last ones");
+                            + ": newer calls have replaced its record, it never reached the cluster, or it belongs to another tenant; 'berth explain FUNCTION' lists recent calls");
         }
         tell(call);
         return new CallStory(call).toMap();
@@ -78,9 +78,9 @@ public final class ExplainCommand extends CellCommand {
                             + tenant
                             + "/"
                             + subject
-                            + " that you may see"
+                            + " is visible to your key"
                             + (subject.matches("[\\d.]+")
-                                    ? ", and the id of a call has 17 digits or more"
+                                    ? ", and a call ID has at least 17 digits"
                                     : ""));
         }
         final Map<Boolean, List<ExplainedCall>> refused =
@@ -98,7 +98,7 @@ public final class ExplainCommand extends CellCommand {
                 .min(Comparator.comparingLong(ExplainedCall::arrivedAgoNs))
                 .ifPresent(
                         newest -> {
-                            out.printf("%nthe newest:%n");
+                            out.printf("%nmost recent call:%n");
                             tell(newest);
                         });
         return report;

@@ -57,10 +57,10 @@ final class FunctionChange implements AutoCloseable {
             if (code == null && !options.isIsolated() && !wasProcess) {
                 Checks.check(
                         handler == null || handler.contains("#"),
-                        "--handler has the form path/of.jar#class.Name");
+                        "--handler must have the form path/of.jar#class.Name");
                 Checks.check(
                         !options.isGiven(),
-                        "runtime and environment are for a function in a process: give --code, or --isolated with --handler JAR#CLASS");
+                        "--runtime and environment variables need --code, or --isolated with --handler JAR#CLASS; to change those of deployed code, use 'berth functions set'");
             } else if (code != null || handler != null || options.isGiven()) {
                 plan(code, handler, wasProcess ? stored.get() : null);
             } else {
@@ -77,10 +77,10 @@ final class FunctionChange implements AutoCloseable {
                 options.laidOn(former == null ? Map.of() : former.environment());
         Checks.check(
                 code == null || handler == null || !handler.contains("#"),
-                "with --code, --handler names the class alone");
+                "with --code, --handler must name only the class, without JAR#");
         Checks.check(
                 code == null || !code.toString().isEmpty(),
-                "the path of the code is empty: '.' is this directory");
+                "the path of the code is empty: use '.' for the current directory");
         EntryPoint entry = entryPoint(handler, former);
         if (code != null) {
             local = LocalCode.of(code, entry, this::note);
@@ -94,7 +94,7 @@ final class FunctionChange implements AutoCloseable {
                             this::note);
         } else {
             Checks.check(former != null, "--isolated needs --handler JAR#CLASS");
-            Checks.check(entry.handler() != null, "another --runtime needs --code or --handler");
+            Checks.check(entry.handler() != null, "changing --runtime needs --code or --handler");
         }
         entry = local == null ? entry : local.entry();
         manifest =

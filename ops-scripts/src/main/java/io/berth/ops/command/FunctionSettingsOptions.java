@@ -30,7 +30,7 @@ final class FunctionSettingsOptions extends SettingOptions {
             names = "--handler",
             paramLabel = "HANDLER",
             description =
-                    "What is called in the code: FILE.FUNCTION, or a Java class (default: found there). Without code JAR#CLASS, which runs inside the worker.")
+                    "The entry point: FILE.FUNCTION or a Java class (default: detected in the code). Without --code, JAR#CLASS runs that class inside the worker.")
     private String code;
 
     @Option(
@@ -43,20 +43,20 @@ final class FunctionSettingsOptions extends SettingOptions {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "Time limit of a run, 1ms to 24h (new functions: 30s).")
+            description = "Timeout of one invocation, 1ms to 24h (new functions: 30s).")
     private Duration timeout;
 
     @Option(
             names = "--keep-alive",
             paramLabel = "DURATION",
-            description = "An idle sandbox is stopped after this, 1ms to 24h (new functions: 10m).")
+            description = "How long an idle sandbox is kept, 1ms to 24h (new functions: 10m).")
     private Duration keepAlive;
 
     @Option(
             names = "--start-up",
             paramLabel = "DURATION",
             description =
-                    "How long a start is expected to take; a synthetic one takes so long (new functions: 250ms).")
+                    "Expected start-up time of a sandbox; a synthetic function takes exactly this long (new functions: 250ms).")
     private Duration startUp;
 
     @Option(
@@ -64,13 +64,14 @@ final class FunctionSettingsOptions extends SettingOptions {
             paramLabel = "N",
             converter = NumberOrNone.class,
             description =
-                    "Invocations in flight that are its own: no other takes them, and it gets no more; 0 switches it off, 'none' reserves none (new functions: none).")
+                    "Reserved concurrency: the number of concurrent calls guaranteed to this function, and also its maximum. 0 disables the function; 'none' removes the reservation (new functions: none).")
     private Long reserved;
 
     @Option(
             names = "--provisioned",
             paramLabel = "N",
-            description = "Sandboxes kept started (new functions: 0).")
+            description =
+                    "Provisioned concurrency: the number of sandboxes kept warm (new functions: 0).")
     private Integer provisioned;
 
     @Option(
@@ -78,34 +79,34 @@ final class FunctionSettingsOptions extends SettingOptions {
             paramLabel = "N",
             converter = NumberOrNone.class,
             description =
-                    "Sandboxes that may be started in a period of the policy, 1 to 1000000, or 'none': as the policy says (new functions: none).")
+                    "Maximum number of sandboxes started per scale-up period, 1 to 1000000; 'none' uses the cluster's policy (new functions: none).")
     private Long scaleUp;
 
     @Option(
             names = "--label",
             paramLabel = "LABEL",
             description =
-                    "A label that its workers must carry, such as gpu or disk=ssd; repeatable, all are set anew; '': none.")
+                    "Run only on workers with this label, such as gpu or disk=ssd. Repeatable; replaces all previous labels; '' removes them.")
     private List<String> labels;
 
     @Option(
             names = "--max-queued",
             paramLabel = "N",
-            description = "Most invocations that wait (new functions: 1000).")
+            description = "Maximum number of queued calls (new functions: 1000).")
     private Integer maxQueued;
 
     @Option(
             names = "--bookings",
             paramLabel = "MODE",
             description =
-                    "Whether clients may keep its slots from call to call: on, off, or auto: with a time limit of at most 60s (new functions: auto).")
+                    "Whether clients may keep (book) a concurrency slot between calls: on, off, or auto, which is on if the timeout is at most 60s (new functions: auto).")
     private String bookings;
 
     @Option(
             names = "--per-sandbox",
             paramLabel = "N",
             description =
-                    "Calls that a sandbox takes at once, 1 to 64; they share its memory (new functions: 1).")
+                    "Concurrent calls per sandbox, 1 to 64; they share its memory (new functions: 1).")
     private Integer perSandbox;
 
     /** Null where none is given. */
@@ -166,19 +167,20 @@ final class FunctionSettingsOptions extends SettingOptions {
     void check() {
         Checks.check(
                 bookings == null || Choices.find(BookingMode.class, bookings).isPresent(),
-                "--bookings is " + Choices.either(BookingMode.class));
-        Checks.check(memoryMb == null || memoryMb >= 1, "--memory starts at 1");
+                "--bookings must be " + Choices.either(BookingMode.class));
+        Checks.check(memoryMb == null || memoryMb >= 1, "--memory must be at least 1");
         Checks.check(
-                timeout == null || timeout.compareTo(SHORTEST) >= 0, "--timeout starts at 1ms");
+                timeout == null || timeout.compareTo(SHORTEST) >= 0,
+                "--timeout must be at least 1ms");
         Checks.check(
                 keepAlive == null || keepAlive.compareTo(SHORTEST) >= 0,
-                "--keep-alive starts at 1ms");
+                "--keep-alive must be at least 1ms");
         Checks.range("--per-sandbox", perSandbox(1), 1, AdminClient.MAX_PER_SANDBOX);
-        Checks.check(maxQueued == null || maxQueued >= 0, "--max-queued starts at 0");
+        Checks.check(maxQueued == null || maxQueued >= 0, "--max-queued must not be negative");
         Checks.check(
                 reserved == null || reserved < FunctionSettings.NONE_RESERVED,
-                "--reserved is 0 to 4294967294, or none");
-        Checks.check(provisioned == null || provisioned >= 0, "--provisioned starts at 0");
+                "--reserved must be 0 to 4294967294, or none");
+        Checks.check(provisioned == null || provisioned >= 0, "--provisioned must not be negative");
         if (scaleUp != null && scaleUp != NONE) {
             Checks.range("--scale-up", scaleUp, 1, MOST_SCALE_UP);
         }
@@ -187,10 +189,13 @@ final class FunctionSettingsOptions extends SettingOptions {
                 "--label: " + LabelText.RULE);
         if (namesJar()) {
             Checks.check(
-                    code.matches("[^#]+#[^#]+"), "--handler has the form path/of.jar#class.Name");
+                    code.matches("[^#]+#[^#]+"),
+                    "--handler must have the form path/of.jar#class.Name");
             Checks.check(
                     absolute(code).getBytes(StandardCharsets.UTF_8).length <= MOST_CODE_BYTES,
-                    "--handler has at most " + MOST_CODE_BYTES + " bytes, with its whole path");
+                    "--handler must not exceed "
+                            + MOST_CODE_BYTES
+                            + " bytes, including the jar's absolute path");
         }
     }
 
@@ -203,7 +208,7 @@ final class FunctionSettingsOptions extends SettingOptions {
         try {
             jar = Path.of(code.substring(0, hash));
         } catch (final java.nio.file.InvalidPathException ex) {
-            throw new UserError("--handler: '" + code + "' is no path", ex);
+            throw new UserError("--handler: '" + code + "' is not a valid path", ex);
         }
         return (Files.exists(jar) ? jar.toAbsolutePath() : jar) + code.substring(hash);
     }

@@ -105,7 +105,7 @@ final class FunctionUpdate {
             }
         }
         throw new CheckFailed(
-                "cannot change function %s/%s: others keep changing it; try again"
+                "cannot change function %s/%s: it keeps being changed concurrently; try again"
                         .formatted(tenant, name));
     }
 

@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
 /** {@code berth functions …}. */
 @Command(
         name = "functions",
-        description = "Creates, changes, lists, describes and deletes functions.",
+        description =
+                "Creates, changes, lists, describes and deletes functions, and manages their URLs, versions and aliases.",
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({
     FunctionsCommand.CreateCommand.class,
@@ -51,19 +52,22 @@ import picocli.CommandLine.Option;
 })
 public final class FunctionsCommand {
     private static final String CODE =
-            "A directory, zip, jar or script, at most 50 MB zipped and 250 MB unpacked.";
+            "The code: a directory, zip, jar or script, at most 50 MB zipped and 250 MB unpacked.";
 
     /** {@code berth functions create}. */
     @Command(
             name = "create",
             description = {
-                "Creates a function or sets all its settings anew: what is not given gets its default.",
-                "It says what that changed; 'berth functions set' changes only what is given.",
-                "Other code, also in the same jar, another kind, memory, time limit, start-up time or labels make a new "
-                        + "deployment, whose sandboxes replace those of the one before.",
-                "With --code it runs in a process of its own, and the nodes keep its code.",
-                "A handler function runs a Java class from a jar that every worker can read; a synthetic one holds a sandbox "
-                        + "for as long as the payload says."
+                "Creates a function, or replaces the settings of an existing one: omitted options return to their defaults. To change only some settings, use 'berth functions set'.",
+                "With --code, the cluster stores the code and runs it in a separate process. With --handler JAR#CLASS, the class runs inside the worker, and every worker must be able to read the jar.",
+                "Without either, an existing function keeps its code, and a new function is synthetic: it has no code, and occupies a sandbox for as many microseconds as its payload says.",
+                "A change of code, kind, memory, timeout, start-up time or labels creates a new revision, whose sandboxes replace the old ones."
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  berth functions create hello --code ./hello",
+                "  berth functions create shop/cart --code cart.zip --memory 512 --timeout 10s --env STAGE=prod",
+                "  berth functions create probe --synthetic"
             })
     static final class CreateCommand extends CellCommand implements ChangesCell {
         @Mixin private FunctionOptions function;
@@ -127,9 +131,8 @@ public final class FunctionsCommand {
     @Command(
             name = "set",
             description = {
-                "Changes settings of a function; what is not given stays as it is.",
-                "Other code, another kind, memory, time limit, start-up time or labels make a new deployment, whose sandboxes "
-                        + "replace those of the one before."
+                "Changes the given settings of a function and keeps all others.",
+                "A change of code, kind, memory, timeout, start-up time or labels creates a new revision, whose sandboxes replace the old ones."
             })
     static class SetCommand extends CellCommand implements ChangesCell {
         @Mixin private FunctionOptions function;
@@ -172,18 +175,21 @@ public final class FunctionsCommand {
     }
 
     /** {@code berth functions update}. */
-    @Command(name = "update", description = "The same as 'berth functions set'.")
+    @Command(
+            name = "update",
+            description =
+                    "Changes the given settings of a function; the same as 'berth functions set'.")
     static final class UpdateCommand extends SetCommand {}
 
     /** {@code berth functions list}. */
     @Command(
             name = "list",
-            description = "Lists all functions with their sandboxes and what is in flight.")
+            description = "Lists all functions with their sandboxes and calls in flight.")
     static final class ListCommand extends CellCommand {
         @Option(
                 names = "--tenant",
                 paramLabel = "TENANT",
-                description = "Only the functions of this account.")
+                description = "List only the functions of this tenant.")
         private String tenant;
 
         @Override
@@ -250,13 +256,14 @@ public final class FunctionsCommand {
     /** {@code berth functions describe}. */
     @Command(
             name = "describe",
-            description = "Shows the settings of a function and what is in flight.")
+            description = "Shows a function's code, limits, state, versions, aliases and URLs.")
     static final class DescribeCommand extends CellCommand {
         @Mixin private FunctionOptions function;
 
         @Option(
                 names = "--show-env",
-                description = "Also the values of its variables, which may be secrets.")
+                description =
+                        "Also show the values of environment variables, which may be secrets.")
         private boolean showsValues;
 
         @Override
@@ -350,8 +357,7 @@ public final class FunctionsCommand {
     @Command(
             name = "delete",
             description =
-                    "Deletes a function with its versions, or only NAME:VERSION or NAME:ALIAS: "
-                            + "idle sandboxes stop, what waits is rejected, what runs goes on to its end.")
+                    "Deletes a function with its versions, or only NAME:VERSION or NAME:ALIAS. Idle sandboxes stop, queued calls are rejected, and running calls finish.")
     static final class DeleteCommand extends WritingCommand {
         @Mixin private FunctionOptions function;
 

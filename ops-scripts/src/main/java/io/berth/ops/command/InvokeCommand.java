@@ -20,9 +20,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "invoke",
         description = {
-            "Invokes a function once and prints its result; how it went goes to standard error.",
-            "Exits with 1 unless the function ran and returned.",
-            "A synthetic function takes the run time in microseconds as its payload, as in --payload 2500."
+            "Invokes a function once and prints its result. Status and timing go to standard error.",
+            "Exits with 1 if the function failed or did not run.",
+            "The payload of a synthetic function is its run time in microseconds, as in --payload 2500."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  berth invoke hello '{\"name\": \"Ada\"}'",
+            "  berth invoke shop/cart:live --payload-file order.json --logs"
         })
 public final class InvokeCommand extends ReportingCommand {
     private static final int MOST_BYTES = PayloadLimits.WHOLE;
@@ -44,13 +49,13 @@ public final class InvokeCommand extends ReportingCommand {
         @Option(
                 names = "--payload",
                 paramLabel = "TEXT",
-                description = "Payload as text in UTF-8 (default: empty).")
+                description = "The payload as UTF-8 text (default: empty).")
         private String text;
 
         @Option(
                 names = "--payload-file",
                 paramLabel = "FILE",
-                description = "File with the payload, up to 6 MB; - is standard input.")
+                description = "Read the payload from a file of up to 6 MB; - is standard input.")
         private Path file;
     }
 
@@ -59,14 +64,13 @@ public final class InvokeCommand extends ReportingCommand {
             paramLabel = "DURATION",
             defaultValue = "30s",
             description =
-                    "The call has an end by then, whatever happens (default: ${DEFAULT-VALUE}).")
+                    "Maximum time for the whole call, including queueing and a cold start (default: ${DEFAULT-VALUE}).")
     private Duration deadline;
 
     @Option(
             names = "--no-wait",
             description = {
-                "Be rejected at a limit, a full queue, or where no sandbox is expected, rather than wait; "
-                        + "a sandbox that starts or is busy is still waited for."
+                "Fail instead of waiting if a limit is reached, the queue is full or no sandbox is expected. The call still waits for a sandbox that is starting or busy."
             })
     private boolean noWait;
 
@@ -75,8 +79,7 @@ public final class InvokeCommand extends ReportingCommand {
             paramLabel = "CLASS",
             defaultValue = "1",
             description =
-                    "Class of the invocation among those of its tenant that wait: 0 (first), 1 or 2"
-                            + " (default: ${DEFAULT-VALUE}).")
+                    "Priority among the tenant's queued calls: 0 (highest), 1 or 2 (default: ${DEFAULT-VALUE}).")
     private int priority;
 
     @Option(
@@ -87,14 +90,14 @@ public final class InvokeCommand extends ReportingCommand {
     @Option(
             names = "--stream",
             description =
-                    "Print the result as it comes, byte for byte, up to 200 MiB; a function error goes to standard error.")
+                    "Print the response as it arrives, unchanged, up to 200 MiB. A function error goes to standard error.")
     private boolean stream;
 
     @Mixin private ConnectOptions connection;
 
     @Override
     protected void execute() {
-        Checks.check(deadline.toMillis() >= 1, "--deadline starts at 1ms");
+        Checks.check(deadline.toMillis() >= 1, "--deadline must be at least 1ms");
         Checks.check(
                 priority >= 0 && priority <= LAST_CLASS,
                 "--priority is 0, 1 or 2, not " + priority);
@@ -120,7 +123,7 @@ public final class InvokeCommand extends ReportingCommand {
         }
         output.tell(answer.logTail());
         if (logs && answer.logTail().isEmpty() && answer.end() == ClientEnd.RAN) {
-            output.tell("no log came with the result");
+            output.tell("the response included no log output");
         }
         output.err().println(answer.toText());
         if (answer.callId() != null && answer.reason() != EndReason.NOT_ALLOWED) {

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "logs",
         description = {
-            "Shows what a function has printed, on all workers and in all versions.",
-            "A line has time, worker, version, request id and text. It needs the key of an owner or an operator. Exits with 1 where a worker did not answer."
+            "Shows a function's logs from all workers and versions.",
+            "Each line has the time, worker, version, request ID and message. Needs an owner's or operator's key. Exits with 1 if a worker did not respond."
         })
 public final class LogsCommand extends ReportingCommand {
     private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -34,41 +34,44 @@ public final class LogsCommand extends ReportingCommand {
     @Parameters(
             index = "0",
             paramLabel = "FUNCTION",
-            description = "NAME or TENANT/NAME; with :VERSION or :ALIAS only that.")
+            description = "NAME or TENANT/NAME; add :VERSION or :ALIAS to show only its logs.")
     private String function;
 
     @Option(
             names = "--tenant",
             paramLabel = "TENANT",
-            description = "Account that owns the function (default: default).")
+            description = "Tenant that owns the function (default: default).")
     private String tenant;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on with new lines until Ctrl-C, also when nodes or workers die.")
+            description = "Keep printing new lines until Ctrl-C, even if nodes or workers fail.")
     private boolean follow;
 
     @Option(
             names = "--invocation",
             paramLabel = "ID",
             description =
-                    "Only the lines of one call: its id as 'berth invoke' shows it, or its request id.")
+                    "Show only one call, by the ID that 'berth invoke' prints or by its request ID.")
     private String call;
 
     @Option(
             names = "--since",
             paramLabel = "DURATION",
-            description = "Only lines that are younger, such as 10m.")
+            description = "Show only lines newer than this, such as 10m.")
     private Duration since;
 
     @Option(
             names = {"-n", "--lines"},
             paramLabel = "N",
             description =
-                    "The last N lines, 0 to 10000 (default: 200; with --since or --invocation 10000).")
+                    "Show the last N lines, 0 to 10000 (default: 200; with --since or --invocation 10000).")
     private Integer lines;
 
-    @Option(names = "--text", description = "Only the text of each line.")
+    @Option(
+            names = "--text",
+            description =
+                    "Print only what the function wrote, including the runtime's prefixes and the bootstrap's stack frames.")
     private boolean isTextOnly;
 
     @Mixin private ConnectOptions connection;
@@ -94,7 +97,7 @@ public final class LogsCommand extends ReportingCommand {
         printer = new LogPrinter(output, isTextOnly);
         final LogPage page = first(query);
         if (page.cut() && (lines == null || page.lines().size() < lines)) {
-            printer.remark("older lines are left out; --lines shows up to 10000, or 1 MB");
+            printer.remark("older lines are omitted; --lines shows up to 10000 lines or 1 MB");
         }
         printer.print(page);
         writeJson(
@@ -102,7 +105,7 @@ public final class LogsCommand extends ReportingCommand {
         if (follow) {
             follow(query.after(page));
         } else if (!page.unanswered().isEmpty()) {
-            throw new CheckFailed("lines may be missing: not all workers have answered");
+            throw new CheckFailed("lines may be missing: not all workers responded");
         } else if (page.lines().isEmpty() && !page.cut()) {
             printer.remark(
                     "no worker has "
@@ -134,7 +137,7 @@ public final class LogsCommand extends ReportingCommand {
         final String id = call == null ? "" : call.strip().replace("\"", "");
         Checks.check(
                 call == null || !id.isEmpty() && id.length() <= LogQuery.MOST_ID_LENGTH,
-                "--invocation is an id of 1 to 128 characters");
+                "--invocation must be an ID of 1 to 128 characters");
         final long afterMs = since == null ? 0 : System.currentTimeMillis() - since.toMillis();
         return new LogQuery(tenant, function, id, afterMs, Map.of(), most);
     }
@@ -147,7 +150,7 @@ public final class LogsCommand extends ReportingCommand {
             } catch (final IOException problem) {
                 if (System.nanoTime() - deadlineNs > 0 || !pause()) {
                     throw new CheckFailed(
-                            "no node answers over TCP (those of version 0.1 do not): "
+                            "no node responds over TCP (nodes of release 0.1 do not serve logs): "
                                     + problem.getMessage());
                 }
             }
@@ -161,14 +164,14 @@ public final class LogsCommand extends ReportingCommand {
             try {
                 final LogPage page = ask(query);
                 if (page.cut()) {
-                    printer.remark("lines are left out here: they came too fast");
+                    printer.remark("some lines are omitted here because they arrived too fast");
                 }
                 printer.print(page);
                 query = query.after(page);
                 isCutOff = false;
             } catch (final IOException problem) {
                 if (!isCutOff) {
-                    printer.remark("waits for a node: " + problem.getMessage());
+                    printer.remark("waiting for a node: " + problem.getMessage());
                 }
                 isCutOff = true;
             }

@@ -28,7 +28,7 @@ final class Names {
             output.err()
                     .println(
                             String.format(
-                                    "berth: %s '%s' stays in use, but %s: better give it another name",
+                                    "berth: %s '%s' still works, but %s; consider renaming it",
                                     what, name, fault));
         }
     }

@@ -15,7 +15,7 @@ final class PayloadOptions extends SettingOptions {
             names = "--max-payload",
             paramLabel = "SIZE",
             description =
-                    "Longest payload, in bytes or as 64k; at most 6MB, which stands for the 6291556 bytes of AWS Lambda.")
+                    "Maximum payload size, in bytes or with a unit such as 64k. At most 6MB, which means AWS Lambda's limit of 6291556 bytes.")
     private String size;
 
     void check() {

@@ -33,9 +33,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = {
-            "Deploys a directory or file as a function, calls it and prints its result; all else goes to standard error.",
-            "Starts what is missing of the local cluster, which runs on. Another cell is used only where an option names it.",
-            "Settings are made anew, as by 'berth functions create'. Exits with 1 unless the function ran and returned."
+            "Deploys a directory or file as a function, invokes it and prints its result. All other output goes to standard error.",
+            "Starts the local cluster if necessary and leaves it running. Another cluster is used only if an option names it.",
+            "Omitted settings return to their defaults, as with 'berth functions create'. Exits with 1 if the function failed or did not run."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  berth run hello.py '{\"name\": \"Ada\"}'",
+            "  berth run ./service --env-file .env --watch",
+            "  curl \"$(berth run ./service --url)\""
         })
 public final class RunCommand extends ReportingCommand {
     /** Beyond the time limit of the run: for fetching and starting. */
@@ -51,25 +57,29 @@ public final class RunCommand extends ReportingCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "PAYLOAD",
-            description = "Text in UTF-8, for most runtimes JSON (default: {}).")
+            description = "The payload as UTF-8 text; most runtimes expect JSON (default: {}).")
     private String argument;
 
     @Option(names = "--payload", paramLabel = "TEXT", description = "The same as PAYLOAD.")
     private String payload;
 
-    @Option(names = "--payload-file", paramLabel = "FILE", description = "File with the payload.")
+    @Option(
+            names = "--payload-file",
+            paramLabel = "FILE",
+            description = "Read the payload from a file.")
     private Path payloadFile;
 
     @Option(
             names = "--watch",
             description =
-                    "Do it again on each change of code, --env-file or --payload-file, until Ctrl-C.")
+                    "Repeat whenever the code, --env-file or --payload-file changes, until Ctrl-C.")
     private boolean watch;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Of the function (default: that of the directory or file).")
+            description =
+                    "The function, as NAME or TENANT/NAME (default: the name of the directory or file).")
     private String name;
 
     @Option(names = "--tenant", paramLabel = "TENANT", description = FunctionOptions.TENANT_HELP)
@@ -101,7 +111,7 @@ public final class RunCommand extends ReportingCommand {
         Checks.check(
                 Files.exists(code),
                 code
-                        + ": no such file or directory; a function that is deployed is called by 'berth invoke'");
+                        + ": no such file or directory; to call a deployed function, use 'berth invoke'");
         function = new FunctionOptions(tenant, name == null ? nameOf(code) : name);
         function.title(); // Rejects an invalid name before anything starts.
         aside = new Output(output.err(), output.err());
@@ -148,7 +158,7 @@ public final class RunCommand extends ReportingCommand {
             } catch (final UserError | CheckFailed ex) {
                 output.err().println("berth: " + Errors.reason(ex));
             }
-            output.err().println("watching " + code + "; Ctrl-C ends that");
+            output.err().println("watching " + code + "; press Ctrl-C to stop");
         } while (changes.await());
     }
 
@@ -228,7 +238,7 @@ public final class RunCommand extends ReportingCommand {
             output.tell(answer.toText());
         } else if (answer.reason() == EndReason.NO_LABELLED_WORKER) {
             output.tell(
-                    "a worker has the runtimes that its host had when it started: install python3 or node, and start it again; 'berth workers list' shows its labels");
+                    "workers detect runtimes when they start: install python3 or node, then restart the worker; 'berth workers list' shows its labels");
         }
         output.tell(CallAdvice.after(answer, function.tenant(), function.name()));
         writeJson(answer.toMap());
@@ -242,7 +252,7 @@ public final class RunCommand extends ReportingCommand {
             final String quoted = SetUpCommand.quoted(connection.directory());
             output.err()
                     .println(
-                            "the cell runs on; to end it: berth cluster stop"
+                            "the cluster is still running; to stop it: berth cluster stop"
                                     + (connection.isGiven() ? " --dir " + quoted : ""));
         }
     }

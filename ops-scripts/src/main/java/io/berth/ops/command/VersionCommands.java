@@ -36,8 +36,8 @@ final class VersionCommands {
     @Command(
             name = "publish",
             description = {
-                "Makes a version of what a function runs now. It never changes, and is called as NAME:NUMBER.",
-                "Where the newest version runs the same, no other is made."
+                "Publishes a function's current code and settings as an immutable version, which is invoked as NAME:NUMBER.",
+                "If nothing has changed since the newest version, no new version is created."
             })
     static final class PublishCommand extends CellCommand implements ChangesCell {
         @Mixin private FunctionOptions function;
@@ -45,7 +45,7 @@ final class VersionCommands {
         @Option(
                 names = "--alias",
                 paramLabel = "ALIAS",
-                description = "Also sends all calls of this alias to the version.")
+                description = "Also point this alias at the version.")
         private String alias;
 
         @Override
@@ -76,7 +76,7 @@ final class VersionCommands {
             if (cell.describeFunction(before.tenant(), before.name()).settings().kind()
                     == SandboxKind.HANDLER) {
                 out.println(
-                        "workers read its jar by its path: leave that file as it is, or deploy with --isolated");
+                        "workers load this version's jar from its path: leave that file as it is, or deploy with --isolated");
             }
             if (alias != null) {
                 out.println(VersionText.line(read(cell, function), alias));
@@ -125,8 +125,8 @@ final class VersionCommands {
     @Command(
             name = "alias",
             description = {
-                "Makes, changes or shows an alias: calls of NAME:ALIAS go to its version, or by weights to two.",
-                "Running clients follow at once."
+                "Creates, changes or shows an alias. Calls to NAME:ALIAS go to one version, or are split between two by weight.",
+                "Running clients follow the change immediately."
             })
     static final class AliasCommand extends CellCommand implements ChangesCell {
         @Mixin private FunctionOptions function;
@@ -134,20 +134,22 @@ final class VersionCommands {
         @Parameters(
                 index = "1",
                 paramLabel = "ALIAS",
-                description = "Letters, digits, '-' and '_'; no number.")
+                description =
+                        "Name of the alias: letters, digits, '-' and '_', but not only digits.")
         private String alias;
 
         @Parameters(
                 index = "2..*",
                 paramLabel = "VERSION[=PERCENT]",
                 description =
-                        "A published version or 'latest'. Or two versions, one with its share: 1 2=10%%.")
+                        "A published version or 'latest', or two versions with a weight for one of them: 1 2=10%%.")
         private List<String> versions;
 
         @Option(
                 names = "--provisioned",
                 paramLabel = "N",
-                description = "Sandboxes kept started. They move with the alias, by its weights.")
+                description =
+                        "Provisioned concurrency: sandboxes kept warm, divided between the alias's versions by weight.")
         private Integer provisioned;
 
         private Route route;
@@ -247,8 +249,8 @@ final class VersionCommands {
     @Command(
             name = "rollback",
             description = {
-                "Brings a function back to the code, memory and time limit that it had before it was last deployed. Its limits stay.",
-                "An alias goes back to the version that last had all its calls."
+                "Rolls a function back to the code, memory and timeout of its previous revision. Its other limits are kept.",
+                "Rolls an alias back to the last version that received all its calls."
             })
     static final class RollbackCommand extends CellCommand implements ChangesCell {
         @Mixin private FunctionOptions function;
@@ -257,10 +259,14 @@ final class VersionCommands {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "ALIAS",
-                description = "This alias, not the function; NAME:ALIAS says the same.")
+                description =
+                        "Roll back this alias instead of the function; the same as NAME:ALIAS.")
         private String alias;
 
-        @Option(names = "--to", paramLabel = "VERSION", description = "To this published version.")
+        @Option(
+                names = "--to",
+                paramLabel = "VERSION",
+                description = "Roll back to this published version.")
         private Integer to;
 
         @Override
@@ -283,7 +289,7 @@ final class VersionCommands {
                             : owner.findQualified(function.name());
             Checks.check(
                     what.isAlias() || what.route().version() == 0,
-                    "a version never changes: to go back to it, say '"
+                    "a published version cannot be changed: to roll back to it, use '"
                             + read.name()
                             + " --to "
                             + what.name()
@@ -338,7 +344,7 @@ final class VersionCommands {
                     throw new CheckFailed(
                             "cannot roll back: "
                                     + jar
-                                    + " was overwritten since; put the former jar there first");
+                                    + " was overwritten; restore the previous jar first");
                 }
             } catch (final IOException
                     | InvalidPathException ignored) { // It may be on the workers alone.
@@ -414,7 +420,7 @@ final class VersionCommands {
     private static void checkProvisioned(final Route route, final int sandboxes) {
         Checks.check(
                 route.version() != 0 || sandboxes == 0,
-                "an alias with provisioned sandboxes goes to published versions: name one, or give --provisioned 0");
+                "an alias with provisioned concurrency must point at published versions: name one, or give --provisioned 0");
     }
 
     private static FunctionVersions read(final AdminSession cell, final FunctionOptions function) {

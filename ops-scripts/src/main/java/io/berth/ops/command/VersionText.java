@@ -33,7 +33,7 @@ final class VersionText {
     static void checkAlias(final String alias) {
         Checks.check(
                 Qualifier.isAlias(alias),
-                "an alias has 1 to 128 letters, digits, '-' and '_', and is no number");
+                "an alias name must have 1 to 128 letters, digits, '-' or '_', and must not be a number");
     }
 
     /** Such as {@code 3}, {@code latest}, {@code 1 2=10%} or {@code 1=90,2=10}. */
@@ -50,7 +50,7 @@ final class VersionText {
                 targets.size() <= 2
                         && route.isValid()
                         && (first.weight == REST || first.weight + second.weight == Route.ALL),
-                "an alias goes to one version, or to two published ones whose shares add up to 100%, as in '1 2=10%'");
+                "an alias must point at one version, or at two published versions whose weights add up to 100%, as in '1 2=10%'");
         return route;
     }
 
@@ -58,7 +58,7 @@ final class VersionText {
         final Matcher form = TARGET.matcher(word);
         Checks.check(
                 form.matches(),
-                "a version is its number or 'latest', and with a share as in '2=10%'");
+                "give a version as its number or 'latest', optionally with a weight, as in '2=10%'");
         final int version = form.group(1) == null ? 0 : Integer.parseInt(form.group(1));
         if (form.group(2) == null) {
             return new Target(version, REST);
@@ -66,7 +66,7 @@ final class VersionText {
         // Lambda writes a tenth as 0.1.
         Checks.check(
                 !form.group(2).contains(".") || !form.group(3).isEmpty(),
-                "a share is in percent: write 10% for a tenth, 0.1% for a thousandth");
+                "weights are percentages: write 10% for a tenth, 0.1% for a thousandth");
         return new Target(version, new BigDecimal(form.group(2)).movePointRight(PLACES).intValue());
     }
 

@@ -69,7 +69,9 @@ class LocalCodeTest {
         assertEquals(
                 expected,
                 entry(new SourceTree(dir).pack(other.resolve("Archive.ZIP")).file(), handler));
-        assertEquals(List.of("all of the zip lies in tree/, so that is taken as the code"), notes);
+        assertEquals(
+                List.of("all files of the zip are in tree/, so that directory is used as the code"),
+                notes);
     }
 
     @ParameterizedTest
@@ -78,7 +80,7 @@ class LocalCodeTest {
             value = {
                 "a.py:def handler(;b.js:exports.handler = | | --handler a.handler, or --runtime node --handler b.handler",
                 "a.py:print(1) | | no handler is found",
-                "a.py:def handler( | b.handler | no file of the code fits",
+                "a.py:def handler( | b.handler | no file in the code matches",
                 "cart.v2.py:def handler( | | import cart.v2.py: rename it",
                 "bootstrap:#!/bin/sh^~ | | LF line ends",
                 "bootstrap:\uFEFF#!/bin/sh | | byte order mark",

@@ -43,7 +43,7 @@ class VersionTextTest {
                 "1 2=101|add up",
                 "1 1=5|add up",
                 "latest 2=5|published",
-                "1 2=5 3=5|to two",
+                "1 2=5 3=5|at two",
                 "1 2=0.1|10% for a tenth"
             })
     void shouldSayWhatWouldBeRight(final String typed, final String advice) {

@@ -233,9 +233,10 @@ class BerthCommandTest {
                 "d");
         assertLine("berth: --priority is 0, 1 or 2, not 3", "invoke", "f", "--priority", "3");
         assertLine("berth: --rate is 1 to 1000000", "soak", "--rate", "0", "--duration", "1");
-        assertLine("berth: --memory starts at 1", "functions", "create", "f", "--memory", "0");
         assertLine(
-                "berth: --handler has the form path/of.jar#class.Name",
+                "berth: --memory must be at least 1", "functions", "create", "f", "--memory", "0");
+        assertLine(
+                "berth: --handler must have the form path/of.jar#class.Name",
                 "functions",
                 "create",
                 "f",
