@@ -29,13 +29,16 @@ import picocli.CommandLine.Option;
         name = "audit",
         description = {
             "Shows who changed functions, keys, limits, policy or workers, and when.",
-            "An operator sees every change, and an owner those of its tenants. The newest comes last."
+            "Operators see every change, and owners see the changes to their tenants. The newest change is last."
         })
 public final class AuditCommand extends ReportingCommand {
     private static final int ANSWER_LIMIT_MS = 5_000;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    @Option(names = "--tenant", paramLabel = "TENANT", description = "Only changes to this tenant.")
+    @Option(
+            names = "--tenant",
+            paramLabel = "TENANT",
+            description = "Show only changes to this tenant.")
     private String tenant;
 
     @Option(
@@ -43,20 +46,21 @@ public final class AuditCommand extends ReportingCommand {
             paramLabel = "TIME",
             converter = TimeConverter.class,
             description =
-                    "Only changes from this time on: an age such as 90m or 7d, a date, or 2026-03-01T06:00 (UTC unless it has an offset).")
+                    "Show only changes since this time: an age such as 90m or 7d, a date, or 2026-03-01T06:00 (UTC unless it "
+                            + "has an offset).")
     private Instant since;
 
     @Option(
             names = "--until",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "Only changes before this time.")
+            description = "Show only changes before this time.")
     private Instant until;
 
     @Option(
             names = {"-n", "--lines"},
             paramLabel = "N",
-            description = "Only the last N changes (default: all).")
+            description = "Show only the last N changes (default: all).")
     private int lines = Integer.MAX_VALUE;
 
     @Mixin private ConnectOptions connection;
@@ -123,7 +127,7 @@ public final class AuditCommand extends ReportingCommand {
                     throw new CheckFailed("cannot read the audit log: " + problem.getMessage());
                 }
                 if (System.nanoTime() - deadlineNs > 0) {
-                    throw new CheckFailed("no leader answers over TCP: " + problem.getMessage());
+                    throw new CheckFailed("no leader responds over TCP: " + problem.getMessage());
                 }
                 LockSupport.parkNanos(RETRY_NS);
             }

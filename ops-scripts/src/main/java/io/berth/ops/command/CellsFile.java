@@ -13,7 +13,8 @@ import java.util.Optional;
 /** The cells that a user has named in {@code ~/.config/berth/cells}: {@code name = host:port,…}. */
 final class CellsFile {
     private static final String DEFAULT = "default";
-    private static final String FORM = "a line is NAME = HOST:PORT,HOST:PORT or default = NAME";
+    private static final String FORM =
+            "each line must be NAME = HOST:PORT,HOST:PORT or default = NAME";
 
     private final Path file;
 
@@ -34,7 +35,7 @@ final class CellsFile {
         if (cells.size() > 1 && !cells.containsKey(DEFAULT)) {
             cells.forEach(this::address);
             throw new UserError(
-                    "%s names %s: say which with --cell NAME, or add a line 'default = NAME'"
+                    "%s lists %s: choose one with --cell NAME, or add a line 'default = NAME'"
                             .formatted(file, String.join(", ", cells.keySet())));
         }
         return cells.keySet().stream()
@@ -48,13 +49,14 @@ final class CellsFile {
         final String value = cells.get(name);
         if (value == null) {
             throw new UserError(
-                    "no cell '%s' in %s: %s"
+                    "no cluster '%s' in %s: %s"
                             .formatted(
                                     name,
                                     file,
                                     cells.isEmpty()
                                             ? FORM
-                                            : "it names " + String.join(", ", cells.keySet())));
+                                            : "the file lists "
+                                                    + String.join(", ", cells.keySet())));
         }
         return cells.containsKey(value) ? address(value, cells.get(value)) : address(name, value);
     }

@@ -64,6 +64,7 @@ public final class Checks {
                                 known.name().equalsIgnoreCase(name)
                                         || ("SIG" + known.name()).equalsIgnoreCase(name))
                 .findFirst()
-                .orElseThrow(() -> new UserError("--signal is KILL, TERM or STOP, not " + name));
+                .orElseThrow(
+                        () -> new UserError("--signal must be KILL, TERM or STOP, not " + name));
     }
 }

@@ -27,8 +27,7 @@ import picocli.CommandLine.Option;
 /** {@code berth cluster …}. */
 @Command(
         name = "cluster",
-        description =
-                "Runs a local cluster of real processes, and looks after the nodes of any cell.",
+        description = "Runs a local cluster, and manages the nodes of any cluster.",
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({
     ClusterStartCommand.class,
@@ -48,9 +47,9 @@ public final class ClusterCommand {
     @Command(
             name = "status",
             description = {
-                "Shows leader, term, log positions and digests of every node, workers, sandboxes and queues.",
-                "Exits with 1 unless a node leads, every process runs, the digests are equal on all nodes and nothing speaks "
-                        + "for a higher cell epoch; then it says to run 'berth cluster raise-epoch'."
+                "Shows the leader, each node's log position and state digest, the workers, sandboxes and queues.",
+                "Exits with 1 if there is no leader, a process is not running, or the nodes' digests differ. It also exits"
+                        + " with 1 if the state has regressed, and then tells you to run 'berth cluster raise-epoch'."
             })
     static final class StatusCommand extends NodesCommand {
         @Override
@@ -59,7 +58,7 @@ public final class ClusterCommand {
             StatusTool.print(report, out);
             if (!(boolean) report.get("ok")) {
                 writeJson(report);
-                throw new CheckFailed("the cluster is not whole");
+                throw new CheckFailed("the cluster is not healthy");
             }
             return report;
         }
@@ -69,23 +68,23 @@ public final class ClusterCommand {
     @Command(
             name = "snapshot",
             description = {
-                "Makes every node write a snapshot of the state, so that a restart is quick.",
-                "The cell takes snapshots and deletes old log by itself, as 'berth policy set' says. --purge deletes at once all "
-                        + "that a restart does not need: on every node the log before the older of the two newest snapshots, and older "
-                        + "snapshots; nothing unless every node runs and has two snapshots."
+                "Takes a snapshot of the state on every node, so that restarts are fast.",
+                "The cluster also takes snapshots and trims the Raft log automatically; see 'berth policy set'. --purge "
+                        + "immediately deletes everything before the second-newest snapshot on each node. It deletes nothing unless "
+                        + "every node is running and has two snapshots."
             })
     static final class SnapshotCommand extends NodesCommand implements ChangesCell {
         @Option(
                 names = "--timeout",
                 paramLabel = "DURATION",
                 defaultValue = "30s",
-                description = "Give up when it is not written by then (default: ${DEFAULT-VALUE}).")
+                description = "How long to wait for the snapshot (default: ${DEFAULT-VALUE}).")
         private Duration timeout;
 
         @Option(
                 names = "--purge",
                 description =
-                        "Before and after it delete the log that no node needs, and old snapshots.")
+                        "Delete old snapshots and the part of the Raft log that no node needs, before and after the snapshot.")
         private boolean purge;
 
         @Override
@@ -111,9 +110,10 @@ public final class ClusterCommand {
     @Command(
             name = "rolling-restart",
             description = {
-                "Restarts every node under load, one after the other: followers first, the leader last.",
-                "Each is ended, started again, and has caught up, with the same digests as all others, before "
-                        + "the next one. Refuses to begin while a member is missing, and stops when one does not come back in time."
+                "Restarts the nodes one at a time while the cluster keeps serving calls.",
+                "Followers go first and the leader last. Each node must catch up and have the same digests as the others "
+                        + "before the next one is stopped. The command does not start while a node is missing, and aborts if a node "
+                        + "does not return in time."
             })
     static final class RollingRestartCommand extends NodesCommand implements ChangesCell {
         @Option(
@@ -121,7 +121,8 @@ public final class ClusterCommand {
                 paramLabel = "DURATION",
                 defaultValue = "20s",
                 description =
-                        "A node that has not ended after so long is killed; by address, the command stops (default: ${DEFAULT-VALUE}).")
+                        "How long a node may take to stop. A local node is then killed; for a remote node the command aborts "
+                                + "(default: ${DEFAULT-VALUE}).")
         private Duration stop;
 
         @Option(
@@ -129,7 +130,7 @@ public final class ClusterCommand {
                 paramLabel = "DURATION",
                 defaultValue = "2m",
                 description =
-                        "Stop when a node has not caught up so long after its start (default: ${DEFAULT-VALUE}).")
+                        "How long a restarted node may take to catch up (default: ${DEFAULT-VALUE}).")
         private Duration catchUp;
 
         @Option(
@@ -137,7 +138,7 @@ public final class ClusterCommand {
                 paramLabel = "DURATION",
                 defaultValue = "30s",
                 description =
-                        "Stop when the digests are not equal so long after that (default: ${DEFAULT-VALUE}).")
+                        "How long to wait for equal digests after a node has caught up (default: ${DEFAULT-VALUE}).")
         private Duration digests;
 
         @Override
@@ -158,30 +159,30 @@ public final class ClusterCommand {
     @Command(
             name = "skip-entry",
             description = {
-                "Leaves out one entry of the log, at which all nodes have stopped.",
-                "A local cluster is started, and its states are compared before and after the entry.",
-                "On hosts of your own: with --config on each of them; it names the next step."
+                "Skips a Raft log entry at which all nodes have stopped.",
+                "For a local cluster, the command starts the nodes and compares their states before and after the entry.",
+                "For other clusters, run it with --config on each node's host; it prints the next step."
             })
     static final class SkipEntryCommand extends RecoveryCommand {
         @Option(
                 names = "--position",
                 paramLabel = "P",
                 required = true,
-                description = "Log position of the entry, as the nodes named it.")
+                description = "Log position of the entry, as the nodes reported it.")
         private long position;
 
         @Option(
                 names = "--seen",
                 paramLabel = "TEXT",
                 description =
-                        "With --config: which nodes have stopped there, as the host before has named it.")
+                        "With --config: the nodes that have stopped at the entry, as printed on the previous host.")
         private String seen;
 
         @Option(
                 names = "--timeout",
                 paramLabel = "DURATION",
                 defaultValue = "60s",
-                description = "Longest time for each step (default: ${DEFAULT-VALUE}).")
+                description = "Timeout of each step (default: ${DEFAULT-VALUE}).")
         private Duration timeout;
 
         @Override
@@ -196,7 +197,7 @@ public final class ClusterCommand {
 
         @Override
         Map<String, ?> onCell() {
-            Checks.check(seen == null, "--seen goes with --config");
+            Checks.check(seen == null, "--seen requires --config");
             return new SkipEntryTool(localCluster()).skip(position, timeout, out::println);
         }
     }
@@ -205,8 +206,9 @@ public final class ClusterCommand {
     @Command(
             name = "stop",
             description = {
-                "Ends the local cluster: workers first, gracefully where possible. Its data stays, for the next start.",
-                "Ends only processes that it started itself: a pid that now belongs to another process is left alone."
+                "Stops the local cluster and keeps its data for the next start.",
+                "Workers stop first, gracefully where possible. Only the cluster's own processes are stopped, even if "
+                        + "another process has reused a pid."
             })
     static final class StopCommand extends ReportingCommand {
         @Option(
@@ -216,7 +218,9 @@ public final class ClusterCommand {
                 description = "Directory of the cluster (default: ${DEFAULT-VALUE}).")
         private Path directory;
 
-        @Option(names = "--delete", description = "Also remove its data, logs and settings.")
+        @Option(
+                names = "--delete",
+                description = "Also delete the cluster's data, logs and settings.")
         private boolean delete;
 
         @Override
@@ -245,15 +249,16 @@ public final class ClusterCommand {
     @Command(
             name = "backup",
             description = {
-                "Copies the state of a cell into a directory of this machine.",
-                "Of a running cell that is a new snapshot; no node is stopped. Of stopped nodes it is log and archive.",
-                "Key and settings files are not in it."
+                "Copies the cluster's state into a directory on this machine.",
+                "For a running cluster, the backup is a new snapshot, and no node is stopped. For stopped nodes, it is "
+                        + "their Raft log and archive.",
+                "The backup does not include key files or settings files."
             })
     static final class BackupCommand extends RecoveryCommand {
         @Option(
                 names = "--to",
                 paramLabel = "DIR",
-                description = "Directory for the backup, empty or not there yet.")
+                description = "Directory for the backup; it must be empty or not exist.")
         private Path target;
 
         @Option(
@@ -300,11 +305,11 @@ public final class ClusterCommand {
     @Command(
             name = "restore",
             description = {
-                "Puts a backup in the place of the state of stopped nodes.",
-                "On hosts of your own: with --config on each of them; it names the next step.",
-                "Of a local cluster it starts the nodes and raises the cell epoch: ids and tokens issued since the backup are refused by all. Then "
-                        + "starts the workers, and returns when calls run.",
-                "The former state is kept beside the new one, in data/replaced of each node."
+                "Replaces the state of stopped nodes with a backup.",
+                "For other clusters, run it with --config on each node's host; it prints the next step.",
+                "For a local cluster, the command starts the nodes and raises the cluster epoch, which invalidates the ids"
+                        + " and tokens issued since the backup. It then starts the workers and returns when calls run.",
+                "Each node keeps its previous state in data/replaced."
             })
     static final class RestoreCommand extends RecoveryCommand {
         @Option(
@@ -319,8 +324,7 @@ public final class ClusterCommand {
         @Option(
                 names = "--no-start",
                 description = {
-                    "Leave the nodes stopped. Started later they issue nothing until "
-                            + "'berth cluster raise-epoch' is run."
+                    "Leave the nodes stopped. Once started, they place no calls until you run 'berth cluster raise-epoch'."
                 })
         private boolean noStart;
 
@@ -338,7 +342,7 @@ public final class ClusterCommand {
             final ClusterRestore restore = new ClusterRestore(cluster, out::println);
             final int epoch = restore.replace(source);
             if (noStart) {
-                out.println("started, the nodes wait for cell epoch " + epoch);
+                out.println("once started, the nodes wait for cluster epoch " + epoch);
                 return Map.of("heldFor", epoch);
             }
             final Map<String, Object> report = restore.raise(epoch, settle.time);
@@ -352,16 +356,17 @@ public final class ClusterCommand {
     @Command(
             name = "raise-epoch",
             description = {
-                "Ends every id and token of the cell epoch in force: clients and workers start anew under a higher one.",
-                "For a state that went back, by a restore or a loss of power. What is open ends NOT_RUN or UNKNOWN, "
-                        + "and every warm sandbox is lost."
+                "Raises the cluster epoch, which invalidates all ids and tokens issued so far.",
+                "Use it after the state has regressed through a restore or a power loss. Clients and workers reconnect, "
+                        + "open invocations finish as NOT_RUN or UNKNOWN, and all warm sandboxes are lost."
             })
     static final class RaiseEpochCommand extends CellCommand implements ChangesCell {
         @Option(
                 names = "--epoch",
                 paramLabel = "N",
                 defaultValue = "0",
-                description = "1 to 127 (default: the next that was surely never used).")
+                description =
+                        "The new epoch, 1 to 127 (default: the next one that is certain to be unused).")
         private int epoch;
 
         @Mixin private SettleOption settle;
@@ -369,8 +374,8 @@ public final class ClusterCommand {
         @Option(
                 names = "--ignore-shown",
                 description = {
-                    "Take an epoch at or below those that peers have shown:",
-                    "only where no cell ever had them."
+                    "Accept an epoch at or below those that peers have reported.",
+                    "Use this only if no cluster ever had those epochs."
                 })
         private boolean ignoreShown;
 
@@ -391,8 +396,8 @@ public final class ClusterCommand {
                 names = "--settle",
                 paramLabel = "DURATION",
                 description = {
-                    "Let no worker in for so long, so that runs that the state does not know of are over "
-                            + "(default: the longest time limit of a function and 5.5s)."
+                    "Admit no worker for this long, so that invocations unknown to the restored state can finish (default: the"
+                            + " longest function timeout plus 5.5s)."
                 })
         Duration time;
     }

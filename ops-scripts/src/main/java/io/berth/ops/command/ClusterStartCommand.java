@@ -23,9 +23,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "start",
         description = {
-            "Starts a cluster and returns when it takes invocations: a leader is elected, all workers are registered, the front end is ready.",
-            "Run again in the directory of a cluster, it starts what does not run of it, with its data and settings; options "
-                    + "are needed only for what is to change. 'berth cluster stop' ends it."
+            "Starts a cluster on this machine and waits until it accepts invocations.",
+            "The cluster is ready when it has a leader, all workers are registered and the front end is up. In the "
+                    + "directory of an existing cluster, the command starts the processes that are not running, with their data "
+                    + "and settings; give options only to change them. 'berth cluster stop' stops the cluster."
         })
 public final class ClusterStartCommand extends ReportingCommand {
     private static final int DEFAULT_MEMORY_MB = 8192;
@@ -34,29 +35,33 @@ public final class ClusterStartCommand extends ReportingCommand {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Balancer nodes: 1, 3, 5 or 7 (default: 3).")
+            description = "Number of nodes: 1, 3, 5 or 7 (default: 3).")
     private Integer nodes;
 
-    @Option(names = "--workers", paramLabel = "N", description = "Workers, 0 to 7 (default: 3).")
+    @Option(
+            names = "--workers",
+            paramLabel = "N",
+            description = "Number of workers, 0 to 7 (default: 3).")
     private Integer workers;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = ".berth",
-            description = "Where settings, logs and data are kept (default: ${DEFAULT-VALUE}).")
+            description = "Directory for settings, logs and data (default: ${DEFAULT-VALUE}).")
     private Path directory;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "Threads of a node: dev or low-latency (default: dev).")
+            description = "Threading profile of the nodes: dev or low-latency (default: dev).")
     private String profile;
 
     @Option(
             names = "--failover-profile",
             paramLabel = "NAME",
-            description = "How soon a dead leader is replaced: default or fast (default: default).")
+            description =
+                    "How quickly a failed leader is replaced: default or fast (default: default).")
     private String failoverProfile;
 
     @Option(
@@ -73,33 +78,34 @@ public final class ClusterStartCommand extends ReportingCommand {
             names = "--worker-label",
             paramLabel = "WORKER=LABEL",
             description =
-                    "A label of a worker, as 0=gpu or worker-0=disk=ssd; repeatable. Worker w is in zone w modulo 3.")
+                    "Label of a worker, such as 0=gpu or worker-0=disk=ssd; repeatable. Worker w is in zone w modulo 3.")
     private List<String> workerLabels = new ArrayList<>();
 
     @Option(
             names = "--http",
             paramLabel = "PORT",
             description =
-                    "Port of the front end, on loopback (default: the one it had, else 9000 or the next free one).")
+                    "Loopback port of the front end (default: its previous port, otherwise 9000 or the next free one).")
     private Integer httpPort;
 
     @Option(
             names = "--history",
             description =
-                    "Workers record what they do in DIR/history, for 'berth history check' and 'berth soak --history'.")
+                    "Record the workers' actions in DIR/history, for 'berth history check' and 'berth soak --history'.")
     private boolean history;
 
     @Option(
             names = "--require-keys",
             description =
-                    "No session without a key, until 'berth keys require --undo'. Your commands and programs find theirs, DIR/keys/operator.key.")
+                    "Require a key for every session, until 'berth keys require --undo'. Your commands and programs find "
+                            + "DIR/keys/operator.key automatically.")
     private boolean requireKeys;
 
     @Option(
             names = "--supervise",
             description = {
-                "Stay in the foreground and start nodes and workers again that end by themselves; Ctrl-C stops the "
-                        + "cluster. What another command ends on purpose stays down; once all is down, this ends, too."
+                "Stay in the foreground and restart nodes and workers that exit unexpectedly. Ctrl-C stops the cluster. "
+                        + "Processes that another command stops are not restarted, and this command exits when all have stopped."
             })
     private boolean supervise;
 
@@ -121,11 +127,11 @@ public final class ClusterStartCommand extends ReportingCommand {
                 .forEach(process -> http.put(process.name(), process.httpAddress()));
         out.println("/metrics, /live and /ready: " + String.join(",", http.values()));
         out.println(
-                "front end (Lambda's API and a page): "
+                "front end (Lambda's API and web console): "
                         + cluster.frontEnds().url(0)
                         + (cluster.frontEnds().accessKeys() == null
                                 ? ""
-                                : "; it asks for an access key: 'berth front-end add-key'"));
+                                : "; it requires an access key: 'berth front-end add-key'"));
         out.println("ready after " + startMs + " ms; ingress: " + cluster.ingress());
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("directory", cluster.directory().toString());
@@ -187,7 +193,7 @@ public final class ClusterStartCommand extends ReportingCommand {
         }
         if (!supervisor.givenUp().isEmpty()) {
             throw new CheckFailed(
-                    "the configuration is wrong of "
+                    "these processes have an invalid configuration: "
                             + supervisor.givenUp().stream().map(LocalProcess::name).toList());
         }
         out.println("all processes were stopped");

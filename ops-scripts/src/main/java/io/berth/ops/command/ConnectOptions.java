@@ -34,8 +34,8 @@ public final class ConnectOptions {
             order = 1,
             paramLabel = "HOST:PORT,…",
             description = {
-                "Where the nodes hear clients, for a cluster that 'berth cluster start' did not make; as 'berth cluster "
-                        + "status' tells it (default: the variable BERTH_INGRESS)."
+                "Client endpoints of the nodes, as 'berth cluster status' prints them. Not needed for a local cluster "
+                        + "(default: the variable BERTH_INGRESS)."
             })
     private String ingress;
 
@@ -43,7 +43,7 @@ public final class ConnectOptions {
             names = "--cell",
             order = 1,
             paramLabel = "NAME",
-            description = "A cell that is named in ~/.config/berth/cells.")
+            description = "Name of a cluster in ~/.config/berth/cells.")
     private String cell;
 
     @Option(
@@ -51,7 +51,7 @@ public final class ConnectOptions {
             order = 1,
             paramLabel = "FILE",
             description =
-                    "Your private key (default: the variable BERTH_KEY, that of a local cluster, ~/.config/berth/key).")
+                    "Your private key (default: the variable BERTH_KEY, the local cluster's key, or ~/.config/berth/key).")
     private Path key;
 
     @Option(
@@ -59,7 +59,7 @@ public final class ConnectOptions {
             order = 1,
             paramLabel = "DURATION",
             defaultValue = "10s",
-            description = "Give up when no leader answers for so long (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for a leader to respond (default: ${DEFAULT-VALUE}).")
     private Duration timeout;
 
     private final Map<String, String> environment;
@@ -82,7 +82,8 @@ public final class ConnectOptions {
     /** Takes neither variable nor file from now on: load must not hit a cell by oversight. */
     public void typedOnly() {
         Checks.check(
-                cell == null, "--cell is not taken by a command that makes load: give --ingress");
+                cell == null,
+                "a command that generates load does not accept --cell: use --ingress");
         isTypedOnly = true;
     }
 
@@ -135,11 +136,11 @@ public final class ConnectOptions {
         }
         if (directory == null && !LocalCluster.isIn(here)) {
             throw new UserError(
-                    "no local cluster in %s (no cluster.properties there); another cell is named by --ingress%s"
+                    "no local cluster in %s (no cluster.properties there); select another cluster with --ingress%s"
                             .formatted(
                                     here.toAbsolutePath(),
                                     isTypedOnly
-                                            ? " alone, for a command that makes load"
+                                            ? " (the only way for a command that generates load)"
                                             : ", BERTH_INGRESS or ~/.config/berth/cells"));
         }
         return LocalCluster.open(directory());

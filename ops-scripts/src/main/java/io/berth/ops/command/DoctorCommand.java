@@ -30,38 +30,34 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Looks at this host and says what is missing for a node or a worker.",
-            "One line a check: ok, warning (a node runs, slower or less evenly than it could) or"
-                    + " fail (it does not start, "
-                    + "or not as the profile is meant), with what was found, what would be right and how to"
-                    + " set it. Reads /proc and "
-                    + "/sys, tries the disk of the node's directory for a second, changes nothing. What each"
-                    + " setting is for:",
-            "docs/low-latency.md. For a worker it starts one sandbox: docs/isolation.md. Exits with 1 when a check failed."
+            "Checks that this host is ready to run a node or a worker.",
+            "Each check prints ok, warning (a node runs, but slower or with more jitter) or fail (a node does not "
+                    + "start, or not as its profile intends), with the value found, the recommended value and how to set it. The"
+                    + " command reads /proc and /sys, tests the node's disk for a second, and changes nothing. For a worker, it "
+                    + "starts one sandbox.",
+            "Exits with 1 if a check fails. See docs/low-latency.md and docs/isolation.md for the settings."
         })
 public final class DoctorCommand extends ReportingCommand {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
             description =
-                    "Profile of the node: dev or low-latency (default: that of --config, else"
-                            + " dev).")
+                    "Profile of the node: dev or low-latency (default: the profile in --config, otherwise dev).")
     private String profile;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "Properties of the node; its directories, ports and sessions are looked at"
-                            + " too. Or those of a worker.")
+                    "Settings file of a node or a worker. A node's directories, ports and sessions are checked too.")
     private Path config;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "Where the node would write its log, without --config (default: this"
-                            + " directory).")
+                    "Without --config: the directory in which the node would write its Raft log (default: the current "
+                            + "directory).")
     private Path directory;
 
     @Override
@@ -104,7 +100,7 @@ public final class DoctorCommand extends ReportingCommand {
     private DoctorReport ofWorker() {
         Checks.check(
                 directory == null && profile == null,
-                "--dir and --profile are for a node, and --config is a worker's");
+                "--dir and --profile apply to a node, but --config is a worker's");
         try {
             return new DoctorReport(null, WorkerChecks.of(WorkerContext.load(config).processes()));
         } catch (final WorkerStartException ex) {

@@ -16,10 +16,13 @@ final class DrainOptions {
             paramLabel = "S",
             converter = DurationConverter.OfDeadline.class,
             description =
-                    "What still runs then is stopped: seconds, or a duration such as 500ms, 1ms to 24h; without it, runs finish.")
+                    "Stop invocations that are still running after this time: seconds, or a duration from 1ms to 24h (default:"
+                            + " let them finish).")
     private Duration deadline;
 
-    @Option(names = "--no-wait", description = "Return as soon as the cell has taken the command.")
+    @Option(
+            names = "--no-wait",
+            description = "Return as soon as the cluster has accepted the command.")
     private boolean noWait;
 
     /** Zero where there is none. */
@@ -33,7 +36,7 @@ final class DrainOptions {
             final Output output,
             final String what,
             final Predicate<WorkerInfo> workers) {
-        output.out().println(what + " takes nothing new");
+        output.out().println(what + " accepts no new invocations");
         return noWait
                 ? Map.of("drained", what)
                 : new DrainWatch(cell, output.progress()).await(what, workers, deadline());

@@ -41,8 +41,8 @@ public final class FrontEndCommand {
     @Command(
             name = "init",
             description = {
-                "Writes settings and key of a front end, and says how an operator lets it in and what to open in the firewall.",
-                "It starts nothing, and keeps the keys that are there."
+                "Writes a front end's settings and key, and prints how to authorise it and which ports to open.",
+                "The command starts nothing and keeps existing keys."
             })
     static final class InitCommand extends SetUpCommand {
         @Option(
@@ -95,17 +95,19 @@ public final class FrontEndCommand {
                             "TCP",
                             served.replaceAll(".*:|/", ""),
                             "users, workers, monitoring",
-                            "Lambda's API, the page, /metrics"),
+                            "Lambda's API, web console, /metrics"),
                     new Opening(
                             "UDP",
                             ephemeralPorts(),
                             hosts(nodes) + ", workers",
-                            "answers and results"));
+                            "responses and results"));
             out.printf(
-                    "%nLet it in, on the operator's machine, with all tenants that it serves:%n  berth keys add %s %s --role owner --tenants default --ingress %s%n",
+                    "%nAuthorise it on the operator's machine, for all tenants that it serves:%n  berth keys add %s %s --role "
+                            + "owner --tenants default --ingress %s%n",
                     quoted("front-end-" + self.host()), identity.publicKey(), quoted(ingress));
             out.printf(
-                    "%nMake an access key, or copy %s from another front end:%n  berth front-end add-key default --config %s%n",
+                    "%nCreate an access key, or copy %s from another front end:%n  berth front-end add-key default --config "
+                            + "%s%n",
                     accessKeys, quoted(file()));
             printStart(settings);
         }
@@ -118,14 +120,15 @@ public final class FrontEndCommand {
                 arity = "0..1",
                 paramLabel = "TENANT",
                 defaultValue = "default",
-                description = "Whose functions it is for (default: ${DEFAULT-VALUE}).")
+                description = "Tenant whose functions may be accessed (default: ${DEFAULT-VALUE}).")
         String tenant;
 
         @Option(
                 names = "--config",
                 paramLabel = "FILE",
                 description =
-                        "The front end's settings (default: those of the local cluster, else /etc/berth/front-end.properties).")
+                        "The front end's settings file (default: that of the local cluster, otherwise "
+                                + "/etc/berth/front-end.properties).")
         private Path config;
 
         @Option(
@@ -169,8 +172,8 @@ public final class FrontEndCommand {
     @Command(
             name = "add-key",
             description = {
-                "Makes an access key for a tenant, and prints it as the environment of AWS's clients.",
-                "To withdraw a key, delete its line in the file of access keys."
+                "Creates an access key for a tenant, and prints it as environment variables for AWS clients.",
+                "To revoke a key, delete its line from the access key file."
             })
     static final class AddKeyCommand extends AccessCommand {
         @Option(
@@ -210,7 +213,7 @@ public final class FrontEndCommand {
                                     + keys.file()
                                     + (expires == null ? "" : ", valid until " + expires)
                                     + (isFirst
-                                            ? "; restart the front end: until then it asks for no key"
+                                            ? "; restart the front end: until then it requires no key"
                                             : "; the front end reads it within a second"));
         }
     }
@@ -219,15 +222,16 @@ public final class FrontEndCommand {
     @Command(
             name = "link",
             description = {
-                "Prints a link to the front end's page.",
-                "Where access keys are set, whoever has the link can see and call the tenant's functions and read their logs."
+                "Prints a link to the web console.",
+                "If the front end uses access keys, anyone with the link can see and invoke the tenant's functions and "
+                        + "read their logs."
             })
     static final class LinkCommand extends AccessCommand {
         @Option(
                 names = "--valid",
                 paramLabel = "DURATION",
                 defaultValue = "12h",
-                description = "How long it lets in (default: ${DEFAULT-VALUE}).")
+                description = "How long the link is valid (default: ${DEFAULT-VALUE}).")
         private Duration valid;
 
         @Override
@@ -254,7 +258,8 @@ public final class FrontEndCommand {
                                     new UserError(
                                             "tenant "
                                                     + tenant
-                                                    + " has no access key that allows the page: 'berth front-end add-key' makes one"))
+                                                    + " has no access key that allows the web console:"
+                                                    + " create one with 'berth front-end add-key'"))
                     .ticket(Instant.now().plus(valid));
         }
     }

@@ -13,9 +13,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "help",
         helpCommand = true,
-        description = "Says what a command does and takes, as 'berth help cluster start'.")
+        description = "Shows the help of a command, as in 'berth help cluster start'.")
 public final class HelpCommand implements Runnable {
-    @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "The words of the command.")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "COMMAND",
+            description = "The command and its subcommands.")
     private List<String> names = new ArrayList<>();
 
     @Spec private CommandSpec spec;

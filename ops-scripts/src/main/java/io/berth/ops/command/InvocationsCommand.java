@@ -37,7 +37,7 @@ public final class InvocationsCommand {
                 index = "0",
                 paramLabel = "ID",
                 description =
-                        "The invocation, as 'berth invocations list' and the client library show it.")
+                        "Id of the invocation, as 'berth invocations list' and the client library show it.")
         private String text;
 
         /** The id as a number. */
@@ -71,7 +71,7 @@ public final class InvocationsCommand {
             return new CheckFailed(
                     "invocation "
                             + name()
-                            + " is not open: it has ended, or never was; see 'berth explain "
+                            + " is not open: it has finished or never existed; see 'berth explain "
                             + name()
                             + "'");
         }
@@ -80,18 +80,19 @@ public final class InvocationsCommand {
     /** {@code berth invocations list}. */
     @Command(
             name = "list",
-            description = "Lists open invocations: what waits and why, what is placed and where.")
+            description =
+                    "Lists open invocations, with the worker of each or the reason why it is queued.")
     static final class ListCommand extends CellCommand {
         @Option(
                 names = "--tenant",
                 paramLabel = "TENANT",
-                description = "Only those of this tenant.")
+                description = "Show only this tenant's invocations.")
         private String tenant;
 
         @Option(
                 names = "--function",
                 paramLabel = "NAME",
-                description = "Only those of functions of this name.")
+                description = "Show only invocations of functions with this name.")
         private String function;
 
         @Override
@@ -109,7 +110,7 @@ public final class InvocationsCommand {
                             .toList();
             for (final HeldCallsInfo one : held) {
                 out.printf(
-                        "client %s holds back %d more, over all its functions, as it last told%n",
+                        "client %s holds back %d more, over all its functions, as it last reported%n",
                         Long.toUnsignedString(one.clientId()), one.calls());
             }
             final Map<String, Object> report = new LinkedHashMap<>();
@@ -157,8 +158,8 @@ public final class InvocationsCommand {
                     .forEach(out::println);
             if (invocations.stream().anyMatch(ListCommand::isLost)) {
                 out.println(
-                        "LOST: its caller knows, its slot is counted until the time given; 'berth"
-                                + " workers forget WORKER' frees it where the machine is gone");
+                        "LOST: the caller has been notified, and the slot stays in use until the time shown; if the machine is "
+                                + "gone, 'berth workers forget WORKER' frees the slot");
             }
         }
 
@@ -183,7 +184,8 @@ public final class InvocationsCommand {
     /** {@code berth invocations describe}. */
     @Command(
             name = "describe",
-            description = "Shows an open invocation: its state, its position, and why it waits.")
+            description =
+                    "Shows an open invocation's state, its position in the queue, and why it is waiting.")
     static final class DescribeCommand extends InvocationCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
@@ -195,8 +197,9 @@ public final class InvocationsCommand {
     @Command(
             name = "cancel",
             description = {
-                "Ends an open invocation.",
-                "One that waits is ended at once; one that is placed is ended by its worker's word, for which this command waits: its caller is told CANCELLED, or its result where that was sooner."
+                "Cancels an open invocation.",
+                "A queued invocation is cancelled immediately. For a placed invocation, the command waits for the worker "
+                        + "to confirm. The caller receives CANCELLED, or the result if the function finished first."
             })
     static final class CancelCommand extends InvocationCommand implements ChangesCell {
         private static final Duration INTERVAL = Duration.ofMillis(50);
@@ -206,7 +209,7 @@ public final class InvocationsCommand {
                 paramLabel = "DURATION",
                 defaultValue = "30s",
                 description =
-                        "Wait at most so long for the worker's word (default: ${DEFAULT-VALUE}).")
+                        "How long to wait for the worker's confirmation (default: ${DEFAULT-VALUE}).")
         private Duration limit;
 
         private String worker;
@@ -221,7 +224,7 @@ public final class InvocationsCommand {
             if (!Await.until(limit, INTERVAL, () -> hasEnded(cell.describeInvocation(id)))) {
                 throw new CheckFailed(
                         String.format(
-                                "invocation %s is being cancelled: no word of worker %s within %s",
+                                "invocation %s is being cancelled: worker %s did not confirm within %s",
                                 name(), worker, DurationConverter.format(limit)));
             }
             final boolean wasWaiting = worker.isEmpty();
@@ -229,8 +232,9 @@ public final class InvocationsCommand {
                     "invocation "
                             + name()
                             + (wasWaiting
-                                    ? " waited: cancelled, it never began"
-                                    : " was placed: ended by the word of worker " + worker));
+                                    ? " was cancelled in the queue and never started"
+                                    : " was placed and has finished, as confirmed by worker "
+                                            + worker));
             final Map<String, Object> report = new LinkedHashMap<>();
             report.put("invocationId", name());
             report.put(

@@ -59,15 +59,16 @@ final class KeyPairCommands {
     @Command(
             name = "make",
             description = {
-                "Makes a key pair and prints its public key; of a file that is there it only prints it.",
-                "Run it where the key is to be used: the file never has to travel."
+                "Generates a key pair and prints its public key.",
+                "If the file exists, the command only prints its public key.",
+                "Run it on the host that uses the key, so that the private key never has to be copied."
             })
     static final class MakeCommand extends ReportingCommand {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "FILE",
                 description =
-                        "Where it is kept (default: ~/.config/berth/key, where commands and programs find it).")
+                        "File for the private key (default: ~/.config/berth/key, where commands and programs look for it).")
         private Path file = KeyFinder.usersFile();
 
         @Override
@@ -77,8 +78,8 @@ final class KeyPairCommands {
             output.err()
                     .println(
                             (isNew
-                                            ? "made " + file + ", keep it secret"
-                                            : file + " is there already")
+                                            ? "created " + file + ", keep it secret"
+                                            : file + " already exists")
                                     + "; its public key:");
             out.println(key);
             writeJson(Map.of("file", file.toString(), "publicKey", key.toString(), "made", isNew));
@@ -90,7 +91,7 @@ final class KeyPairCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "NAME",
-                description = "Who holds the key; of a worker its berth.worker.name.")
+                description = "Name of the key's holder; for a worker, its berth.worker.name.")
         String name;
 
         abstract KeyOrder order();
@@ -110,7 +111,7 @@ final class KeyPairCommands {
             out.println(outcome());
             if (!isRequired) {
                 out.println(
-                        "the cell still lets everybody in who shows no key: 'berth keys require' ends that");
+                        "the cluster still accepts sessions without a key: 'berth keys require' stops that");
             }
             return Map.of(
                     "name", name, "change", word(order().change()), "keysRequired", isRequired);
@@ -121,8 +122,9 @@ final class KeyPairCommands {
     @Command(
             name = "add",
             description = {
-                "Lets the holder of a key in.",
-                "With a name and key that the cell knows it sets role and tenants anew; open calls of that holder are cancelled then."
+                "Authorises a public key, with a role.",
+                "If the cluster already knows the name and key, the command replaces the role and tenants, and cancels the"
+                        + " holder's open calls."
             })
     static final class AddCommand extends HolderCommand {
         @Parameters(index = "1", paramLabel = "KEY", description = KEY)
@@ -133,14 +135,15 @@ final class KeyPairCommands {
                 required = true,
                 paramLabel = "ROLE",
                 description =
-                        "caller (calls the functions of its tenants), owner (also changes them), worker or operator.")
+                        "Role of the holder: caller (invokes its tenants' functions), owner (also changes them), worker or "
+                                + "operator.")
         private String role;
 
         @Option(
                 names = "--tenants",
                 split = ",",
                 paramLabel = "TENANT",
-                description = "Of a caller or an owner.")
+                description = "Tenants that a caller or an owner may access.")
         private List<String> tenants = new ArrayList<>();
 
         private Grant grant() {
@@ -166,7 +169,7 @@ final class KeyPairCommands {
         @Override
         String outcome() {
             return name
-                    + " is let in as "
+                    + " is authorised as "
                     + word(grant().role())
                     + (tenants.isEmpty() ? "" : " of " + String.join(", ", grant().tenants()));
         }
@@ -175,8 +178,10 @@ final class KeyPairCommands {
     /** {@code berth keys rotate}. */
     @Command(
             name = "rotate",
-            description =
-                    "Gives a holder a new key. The old one counts until 'berth keys withdraw NAME --replaced'.")
+            description = {
+                "Gives a holder a new key.",
+                "The old key stays valid until 'berth keys withdraw NAME --replaced'."
+            })
     static final class RotateCommand extends HolderCommand {
         @Parameters(index = "1", paramLabel = "KEY", description = KEY)
         private String key;
@@ -189,7 +194,7 @@ final class KeyPairCommands {
         @Override
         String outcome() {
             return name
-                    + " has the new key; put its file in the place of the old one, then 'berth keys withdraw "
+                    + " has the new key; replace the old key file with the new one, then run 'berth keys withdraw "
                     + name
                     + " --replaced'";
         }
@@ -199,12 +204,12 @@ final class KeyPairCommands {
     @Command(
             name = "withdraw",
             description =
-                    "Ends the keys of a holder for good, with its sessions, open calls and bookings.")
+                    "Revokes a holder's keys permanently, and closes its sessions, open calls and bookings.")
     static final class WithdrawCommand extends HolderCommand {
         @Option(
                 names = "--replaced",
                 description =
-                        "Only those that 'berth keys rotate' has replaced; who has the new one goes on.")
+                        "Revoke only the keys that 'berth keys rotate' has replaced; the new key keeps working.")
         private boolean replaced;
 
         @Override
@@ -214,14 +219,14 @@ final class KeyPairCommands {
 
         @Override
         String outcome() {
-            return (replaced ? "the replaced keys of " : "all keys of ") + name + " are withdrawn";
+            return (replaced ? "the replaced keys of " : "all keys of ") + name + " are revoked";
         }
     }
 
     /** {@code berth keys list}. */
     @Command(
             name = "list",
-            description = "Lists the public keys of a cell, and says whether it requires one.")
+            description = "Lists the cluster's public keys, and shows whether a key is required.")
     static final class ListCommand extends CellCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
@@ -237,7 +242,7 @@ final class KeyPairCommands {
             out.println(
                     list.isRequired()
                             ? "keys are required"
-                            : "keys are not required; sessions that have proven none: "
+                            : "keys are not required; sessions without a key: "
                                     + listing.sessionsWithoutKey());
             return Map.of(
                     "keysRequired",
@@ -253,18 +258,20 @@ final class KeyPairCommands {
     @Command(
             name = "require",
             description = {
-                "Gives nobody a session without a key, and ends those that have none. Refused while no operator's key is known.",
-                "The front end of a local cluster starts again if it has asked for no access key so far."
+                "Requires a key for every session, and closes the sessions that have none.",
+                "The command fails unless the cluster knows an operator's key.",
+                "The front end of a local cluster is restarted if it did not require access keys before."
             })
     static final class RequireCommand extends CellCommand implements ChangesCell {
-        @Option(names = "--undo", description = "Lets everybody in again.")
+        @Option(names = "--undo", description = "Accept sessions without a key again.")
         private boolean undo;
 
         @Option(
                 names = "--config",
                 paramLabel = "FILE",
                 description =
-                        "On a node's host, where the operators' keys are lost: the settings of the node, whose cell and key are used.")
+                        "If the operators' keys are lost: the settings file of the node on this host, whose cluster and key are "
+                                + "used.")
         private Path config;
 
         @Override
@@ -279,13 +286,13 @@ final class KeyPairCommands {
             cell.changeKeys(KeyOrder.require(!undo));
             out.println(
                     undo
-                            ? "keys are not required: whoever reaches the cell may do everything"
+                            ? "keys are not required: anyone who can reach the cluster has full access"
                             : "keys are required");
             if (connection.isLocal()) {
                 seeTo(connection.localCluster().frontEnds());
             } else if (!undo) {
                 out.println(
-                        "a front end without access keys still lets every user of its host in: 'berth front-end add-key' there");
+                        "a front end without access keys still accepts every user of its host: run 'berth front-end add-key' there");
             }
             return Map.of("keysRequired", !undo);
         }
@@ -295,7 +302,7 @@ final class KeyPairCommands {
                 return;
             }
             if (!undo && frontEnds.requireAccessKeys()) {
-                out.println("starting the front end again");
+                out.println("restarting the front end");
                 frontEnds.start();
             }
             if (frontEnds.accessKeys() != null) {

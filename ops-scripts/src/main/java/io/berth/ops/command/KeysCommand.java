@@ -21,9 +21,10 @@ import picocli.CommandLine.Parameters;
         preprocessor = KeysCommand.CommandFirst.class,
         synopsisSubcommandLabel = "| COMMAND",
         description = {
-            "Makes key pairs, and says who may do what in a cell.",
-            "With names of workers in place of a command it makes shared keys, for workers without a pair: in DIR/nodes.keys, which every node "
-                    + "gets, and in DIR/WORKER.keys, which that worker alone gets. A worker that has a key gets a newer one beside it."
+            "Generates key pairs and controls who may do what in a cluster.",
+            "Given worker names instead of a command, it generates shared keys for workers that have no key pair. Copy"
+                    + " DIR/nodes.keys to every node, and DIR/WORKER.keys only to that worker. A worker that already has a key "
+                    + "gets an additional, newer one."
         })
 @Subcommands({
     KeyPairCommands.MakeCommand.class,
@@ -38,7 +39,7 @@ public final class KeysCommand extends WritingCommand {
             arity = "0..*",
             paramLabel = "WORKER",
             description =
-                    "Name of a worker, as its berth.worker.name has it; after -- where it is that of a command.")
+                    "A worker's berth.worker.name. Put -- before a name that is also the name of a command.")
     private List<String> workers;
 
     @Option(
@@ -46,7 +47,7 @@ public final class KeysCommand extends WritingCommand {
             paramLabel = "DIR",
             defaultValue = "keys",
             description =
-                    "Where the files are, or are made (default: ${DEFAULT-VALUE}); those of a local cluster are in .berth/keys.")
+                    "Directory of the key files (default: ${DEFAULT-VALUE}); a local cluster uses .berth/keys.")
     private Path directory;
 
     @Override
@@ -57,7 +58,7 @@ public final class KeysCommand extends WritingCommand {
             try {
                 final long id = KeyFiles.add(directory, worker);
                 out.printf(
-                        "key %d of %s is in %s, for that worker alone%n",
+                        "key %d of %s is in %s, for that worker only%n",
                         id, worker, KeyFiles.workerFile(directory, worker));
             } catch (final IllegalArgumentException ex) {
                 throw new UserError(ex.getMessage(), ex);

@@ -13,7 +13,8 @@ final class LeaseOptions extends SettingOptions {
             names = "--lease",
             paramLabel = "DURATION",
             description =
-                    "Booked calls go on for so long without a leader, and a lost worker is declared dead only after it; from berth.cell.lease (2500ms) to 30s.")
+                    "How long booked calls continue without a leader. A lost worker is declared dead only after this time. "
+                            + "From berth.cell.lease (2500ms) to 30s.")
     private Duration lease;
 
     /**

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code berth node …}. */
 @Command(
         name = "node",
-        description = "Sets this host up as a node.",
+        description = "Sets up this host as a node.",
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({NodeCommand.InitCommand.class, HelpCommand.class})
 public final class NodeCommand {
@@ -27,8 +27,9 @@ public final class NodeCommand {
     @Command(
             name = "init",
             description = {
-                "Writes settings and key of a node, and says what to open in the firewall.",
-                "Type the same line on the host of every node, also on one that replaces a dead host. It starts nothing and deletes nothing."
+                "Writes a node's settings and key, and prints which ports to open.",
+                "Run the same command on every node's host, including a host that replaces a failed one. The command "
+                        + "starts nothing and deletes nothing."
             })
     static final class InitCommand extends SetUpCommand {
         private static final int PORTS = 5;
@@ -40,25 +41,28 @@ public final class NodeCommand {
                 required = true,
                 paramLabel = "HOST[:PORT],…",
                 description =
-                        "Addresses of all nodes, in the same order on each. A node takes five ports from PORT on (default: 20110).")
+                        "Addresses of all nodes, in the same order on every host. A node uses five ports, starting at PORT "
+                                + "(default: 20110).")
         private String addresses;
 
         @Option(
                 names = "--id",
                 paramLabel = "N",
                 description =
-                        "Place of this node in that list, from 0 (default: that of this host's address).")
+                        "Position of this node in --nodes, from 0 (default: the position of this host's address).")
         private Integer id;
 
         @Option(
                 names = "--operator",
                 paramLabel = "PUBLIC-KEY",
-                description = "The first operator of a new cell, as 'berth keys make' prints it.")
+                description =
+                        "Public key of a new cluster's first operator, as 'berth keys make' prints it.")
         private String operator;
 
         @Option(
                 names = "--open",
-                description = "Without an operator: whoever reaches a new cell may do everything.")
+                description =
+                        "Set up no operator: anyone who can reach the new cluster has full access.")
         private boolean open;
 
         InitCommand() {
@@ -71,7 +75,7 @@ public final class NodeCommand {
             Checks.check(
                     nodes.stream().flatMap(node -> ports(node).stream()).distinct().count()
                             == PORTS * nodes.size(),
-                    "--nodes: two have the same address; on one host their ports must be 5 apart");
+                    "--nodes: two nodes have the same address; on one host their ports must be 5 apart");
             Checks.check(operator == null || !open, "--operator and --open exclude each other");
             Checks.check(
                     operator != null || open || !settings.isNew(),
@@ -120,7 +124,7 @@ public final class NodeCommand {
                                     + ", "
                                     + ephemeralPorts(),
                             hosts(nodes),
-                            "the log"),
+                            "the Raft log"),
                     new Opening(
                             "TCP",
                             "" + self.port(),
@@ -129,7 +133,8 @@ public final class NodeCommand {
             out.printf("%nCheck the host:%n  berth doctor --config %s%n", quoted(file()));
             printStart(settings);
             out.printf(
-                    "%nA new cell begins once all its nodes run. Then, as its operator:%n  berth cluster status --ingress %s%n",
+                    "%nA new cluster starts once all its nodes are running. Then run, as its operator:%n  berth cluster status"
+                            + " --ingress %s%n",
                     quoted(HostAddress.join(nodes)));
         }
 
@@ -167,7 +172,7 @@ public final class NodeCommand {
                     here.size() == 1,
                     "this host has "
                             + (here.isEmpty() ? "none" : here.size())
-                            + " of the addresses in --nodes: mend them, or say by --id which node it is");
+                            + " of the addresses in --nodes: correct them, or choose the node with --id");
             return nodes.indexOf(here.get(0));
         }
     }

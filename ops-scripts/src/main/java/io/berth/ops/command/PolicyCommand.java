@@ -17,14 +17,12 @@ import picocli.CommandLine.Option;
 /** {@code berth policy …}. */
 @Command(
         name = "policy",
-        description = "Shows and sets what may change while the cell runs.",
+        description = "Shows and changes the cluster's policy: the settings that need no restart.",
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({PolicyCommand.ShowCommand.class, PolicyCommand.SetCommand.class, HelpCommand.class})
 public final class PolicyCommand {
     /** {@code berth policy show}. */
-    @Command(
-            name = "show",
-            description = "Shows the policy in force and which zones are evacuated.")
+    @Command(name = "show", description = "Shows the current policy and the evacuated zones.")
     static final class ShowCommand extends CellCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
@@ -36,7 +34,7 @@ public final class PolicyCommand {
     @Command(
             name = "set",
             description =
-                    "Changes the policy, on all nodes at the same entry of the log; what is not given stays as it is.")
+                    "Changes the given settings of the policy on all nodes, and keeps the others.")
     static final class SetCommand extends CellCommand implements ChangesCell {
         @Mixin private PolicyOptions policy;
 
@@ -44,8 +42,9 @@ public final class PolicyCommand {
                 names = "--feature-level",
                 paramLabel = "N",
                 description = {
-                    "Raise the feature level, from the next leader on; it cannot be lowered. Release 0.2 has level 2, and level 3 adds load balancing.",
-                    "berth cluster status says when it is possible."
+                    "Raise the feature level. It takes effect with the next leader and cannot be lowered. Release 0.2 has "
+                            + "level 2, and level 3 adds load balancing.",
+                    "'berth cluster status' shows when it can be raised."
                 })
         private Integer featureLevel;
 

@@ -19,39 +19,40 @@ public final class PolicyOptions extends SettingOptions {
             names = "--placement",
             paramLabel = "P",
             completionCandidates = Placements.class,
-            description = "${COMPLETION-CANDIDATES}.")
+            description = "How a worker is chosen for a new sandbox: ${COMPLETION-CANDIDATES}.")
     private String placement;
 
     @Option(
             names = "--keep-alive",
             paramLabel = "K",
             completionCandidates = KeepAlives.class,
-            description = "${COMPLETION-CANDIDATES}.")
+            description = "How long idle sandboxes are kept: ${COMPLETION-CANDIDATES}.")
     private String keepAlive;
 
     @Option(
             names = "--best-of",
             paramLabel = "K",
-            description = "How many workers are compared for a new sandbox, 1 to 64.")
+            description = "Number of workers to compare when placing a new sandbox, 1 to 64.")
     private Integer bestOf;
 
     @Option(
             names = "--high-load",
             paramLabel = "PERMILLE",
             description =
-                    "hybrid: from this load of the fleet on the least loaded worker is best, 0 to 1000.")
+                    "For hybrid placement: the cluster load above which the least loaded worker is preferred, 0 to 1000.")
     private Integer highLoad;
 
     @Option(
             names = "--unreserved-floor",
             paramLabel = "N",
-            description = "Concurrency of a tenant that reservations may not eat.")
+            description = "The part of a tenant's concurrency that functions cannot reserve.")
     private Long unreservedFloor;
 
     @Option(
             names = "--scale-up",
             paramLabel = "N",
-            description = "Sandboxes that a function may start in a period, 1 to 1000000.")
+            description =
+                    "Maximum number of sandboxes that a function may start per period, 1 to 1000000.")
     private Long scaleUp;
 
     @Option(
@@ -63,7 +64,8 @@ public final class PolicyOptions extends SettingOptions {
     @Option(
             names = "--provision",
             paramLabel = "N",
-            description = "Sandboxes started ahead for a function in a period, 1 to 1000000.")
+            description =
+                    "Maximum number of provisioned sandboxes started for a function per period, 1 to 1000000.")
     private Long provision;
 
     @Option(
@@ -77,20 +79,21 @@ public final class PolicyOptions extends SettingOptions {
             paramLabel = "MB",
             converter = MegabytesConverter.OfLong.class,
             description =
-                    "What a tenant of weight 1 may take of freed memory in a round, 1 to 1048576.")
+                    "Freed memory that a tenant of weight 1 may take in each scheduling round, 1 to 1048576 MB.")
     private Long quantum;
 
     @Option(
             names = "--standing-queue",
             paramLabel = "DURATION",
             description =
-                    "A queue in which one has waited for longer is served newest first, 1ms to 24h.")
+                    "Serve a queue newest first once an invocation has waited in it for longer than this, 1ms to 24h.")
     private Duration standingQueue;
 
     @Option(
             names = "--suspect-after",
             paramLabel = "N",
-            description = "Failed starts in a row that make a worker suspect, 1 to 255.")
+            description =
+                    "Number of consecutive failed sandbox starts after which a worker is suspect, 1 to 255.")
     private Integer suspectAfter;
 
     @Option(

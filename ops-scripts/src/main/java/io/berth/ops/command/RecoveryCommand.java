@@ -16,7 +16,8 @@ abstract class RecoveryCommand extends ReportingCommand {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Settings of the stopped node on this host: work on its data alone.")
+            description =
+                    "Settings file of the stopped node on this host. The command then works only on that node's data.")
     private Path config;
 
     @Override
@@ -28,7 +29,7 @@ abstract class RecoveryCommand extends ReportingCommand {
         }
         Checks.check(
                 !connection.isGiven(),
-                "--config names the cell: leave out --ingress, --dir and --cell");
+                "--config already selects the cluster: omit --ingress, --dir and --cell");
         final NodeHost host = new NodeHost(config, out::println);
         nameCell(host.name());
         writeJson(onHost(host));
@@ -54,7 +55,8 @@ abstract class RecoveryCommand extends ReportingCommand {
     final LocalCluster anyLocalCluster() {
         if (!connection.isLocal()) {
             throw new UserError(
-                    "for the cell %s this goes host by host: stop all nodes, then run it on a node's host with --config /etc/berth/node.properties"
+                    ("for the cluster %s this must be done on each host: stop all nodes, then run the command on a node's host "
+                                    + "with --config /etc/berth/node.properties")
                             .formatted(connection.name()));
         }
         nameCell(connection.name());

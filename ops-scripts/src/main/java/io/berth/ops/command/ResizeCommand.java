@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
         description = {
             "Changes the number of nodes. The nodes are stopped meanwhile, and nothing that was committed is lost.",
             "A local cluster is stopped, resized and started. If the command is interrupted, run it again.",
-            "On hosts of your own, stop all nodes and run it with --config and --transfer on each host; it names the next step."
+            "For other clusters, stop all nodes and run it with --config and --transfer on each host; it prints the "
+                    + "next step."
         })
 final class ResizeCommand extends RecoveryCommand {
     @Option(

@@ -29,26 +29,28 @@ abstract class SetUpCommand extends WritingCommand {
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "The settings to write (default: node.properties, worker.properties or front-end.properties in /etc/berth).")
+                    "The settings file to write (default: node.properties, worker.properties or front-end.properties in "
+                            + "/etc/berth).")
     private Path config;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description =
-                    "Where it keeps its data (default: node, worker or front-end in /var/lib/berth).")
+            description = "Data directory (default: node, worker or front-end in /var/lib/berth).")
     private Path data;
 
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
             description =
-                    "Where it serves /metrics, /live and /ready (default: its address, with port 20111 on a node, 9000 on a front end, which has its API there, and 20210 on a worker).")
+                    "Address for /metrics, /live and /ready, and for a front end's API (default: the host's address, with port"
+                            + " 20111 for a node, 9000 for a front end and 20210 for a worker).")
     String http;
 
     @Option(
             names = "--update",
-            description = "Replace values that the settings have already. All others stay.")
+            description =
+                    "Overwrite values that differ in an existing settings file, and keep all others.")
     private boolean update;
 
     private final String kind;
@@ -153,9 +155,9 @@ abstract class SetUpCommand extends WritingCommand {
                             "TCP",
                             httpAddress.replaceAll(".*:|/", ""),
                             "monitoring",
-                            "/metrics, /live, /ready; asks for no key"));
+                            "/metrics, /live, /ready; requires no key"));
         }
-        out.printf("%nOpen in this host's firewall, and nothing to the public:%n");
+        out.printf("%nOpen in this host's firewall, but not to the public:%n");
         TextTable.of(all)
                 .column("PROTOCOL", Opening::protocol)
                 .column("PORTS", Opening::ports)
@@ -183,7 +185,7 @@ abstract class SetUpCommand extends WritingCommand {
                 "%n%s%n",
                 settings.changes().isEmpty()
                         ? "Start it:"
-                        : "Restart it if it runs. Else start it:");
+                        : "Restart it if it is running. Otherwise start it:");
         if (config == null) {
             out.printf("  systemctl enable --now berth-%s%nor, without systemd:%n", kind);
         }

@@ -14,8 +14,7 @@ final class StorageOptions extends SettingOptions {
             paramLabel = "MB",
             converter = MegabytesConverter.OfLong.class,
             description =
-                    "A snapshot is taken when the log has grown by so much since the last one, 1"
-                            + " to 1048576.")
+                    "Take a snapshot when the Raft log has grown by this much since the last one, 1 to 1048576 MB.")
     private Long snapshotLog;
 
     @Option(
@@ -23,7 +22,7 @@ final class StorageOptions extends SettingOptions {
             paramLabel = "DURATION",
             converter = DurationConverter.OfLength.class,
             description =
-                    "One is taken after this time, too, however short the log is, 1m to 168h.")
+                    "Also take a snapshot after this time, however little the Raft log has grown, 1m to 168h.")
     private Duration snapshotInterval;
 
     @Option(
@@ -31,8 +30,8 @@ final class StorageOptions extends SettingOptions {
             paramLabel = "MB",
             converter = MegabytesConverter.OfLong.class,
             description =
-                    "Log that nodes keep while the disk has room, for a node that was down; 0 to"
-                            + " 1048576.")
+                    "How much of the Raft log to keep, disk space permitting, so that a node that was down can catch up; 0 to "
+                            + "1048576 MB.")
     private Long keepLog;
 
     void check() {

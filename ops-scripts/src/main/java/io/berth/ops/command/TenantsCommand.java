@@ -26,7 +26,7 @@ public final class TenantsCommand {
     /** {@code berth tenants list}. */
     @Command(
             name = "list",
-            description = "Lists tenants with their limits, their weight and what is in flight.")
+            description = "Lists tenants with their limits, weights and invocations in flight.")
     static final class ListCommand extends CellCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
@@ -63,8 +63,7 @@ public final class TenantsCommand {
     /** {@code berth tenants set}. */
     @Command(
             name = "set",
-            description =
-                    "Creates a tenant or changes its limits; what is not given stays as it is.")
+            description = "Creates a tenant, or changes the given limits and keeps the others.")
     static final class SetCommand extends CellCommand implements ChangesCell {
         @Parameters(index = "0", paramLabel = "TENANT", description = "Name of the tenant.")
         private String name;
@@ -72,21 +71,21 @@ public final class TenantsCommand {
         @Option(
                 names = "--concurrency",
                 paramLabel = "N",
-                description = "Most invocations in flight (new tenants: 1000).")
+                description = "Maximum number of concurrent invocations (new tenants: 1000).")
         private Long concurrency;
 
         @Option(
                 names = "--weight",
                 paramLabel = "N",
                 description =
-                        "Share of freed capacity against other tenants, 1 to 10000 (new tenants: 1).")
+                        "Share of freed capacity relative to other tenants, 1 to 10000 (new tenants: 1).")
         private Integer weight;
 
         @Option(
                 names = "--max-queued",
                 paramLabel = "N",
                 description =
-                        "Most invocations that wait over all its functions (new tenants: 100000).")
+                        "Maximum number of queued invocations across the tenant's functions (new tenants: 100000).")
         private Long maxQueued;
 
         @Option(
@@ -94,7 +93,7 @@ public final class TenantsCommand {
                 paramLabel = "MB",
                 converter = MegabytesConverter.OfLong.class,
                 description =
-                        "Most memory of all its sandboxes together; 0 removes the quota (new tenants: none).")
+                        "Maximum total memory of the tenant's sandboxes; 0 removes the quota (new tenants: none).")
         private Long memoryQuotaMb;
 
         @Option(
@@ -102,7 +101,7 @@ public final class TenantsCommand {
                 paramLabel = "MB",
                 converter = MegabytesConverter.OfLong.class,
                 description =
-                        "Most code that the nodes store for it; 0 removes the quota (new tenants: none).")
+                        "Maximum size of the code that the nodes store for the tenant; 0 removes the quota (new tenants: none).")
         private Long codeQuotaMb;
 
         private boolean setsQuota() {

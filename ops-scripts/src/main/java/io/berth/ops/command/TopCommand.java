@@ -15,21 +15,21 @@ import picocli.CommandLine.Option;
 @Command(
         name = "top",
         description = {
-            "Shows a cell live: calls, latencies, queues, limits, workers, the leader, and what is wrong.",
-            "Rates and latencies are of the last 10 s. It goes on when nodes die; q ends it."
+            "Shows a live view of the cluster: calls, latencies, queues, limits, workers, the leader and warnings.",
+            "Rates and latencies cover the last 10 s. The view keeps running when nodes fail. Press q to quit."
         })
 public final class TopCommand extends WritingCommand {
     @Option(
             names = "--interval",
             paramLabel = "DURATION",
             defaultValue = "2s",
-            description = "Time between two looks, 500ms to 1h (default: ${DEFAULT-VALUE}).")
+            description = "Refresh interval, 500ms to 1h (default: ${DEFAULT-VALUE}).")
     private Duration interval;
 
     @Option(
             names = "--once",
             description =
-                    "Print one whole view after one interval, and end; so it is where the output is no terminal.")
+                    "Print the view once, after one interval, and exit. This is the default if the output is not a terminal.")
     private boolean once;
 
     @Mixin private ConnectOptions connection;

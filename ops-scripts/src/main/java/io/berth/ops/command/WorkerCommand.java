@@ -17,7 +17,10 @@ import picocli.CommandLine.Parameters;
 /** {@code berth worker …}. */
 @Command(
         name = "worker",
-        description = "Sets this host up as a worker; 'berth workers' is about those of a cell.",
+        description = {
+            "Sets up this host as a worker.",
+            "To manage the workers of a running cluster, use 'berth workers'."
+        },
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({WorkerCommand.JoinCommand.class, HelpCommand.class})
 public final class WorkerCommand {
@@ -25,8 +28,8 @@ public final class WorkerCommand {
     @Command(
             name = "join",
             description = {
-                "Writes settings and key of a worker, and says how an operator lets it in and what to open in the firewall.",
-                "It starts nothing, and keeps a key that is there."
+                "Writes a worker's settings and key, and prints how to authorise it and which ports to open.",
+                "The command starts nothing and keeps an existing key."
             })
     static final class JoinCommand extends SetUpCommand {
         private static final int WORKER_PORT = 20_210;
@@ -35,7 +38,7 @@ public final class WorkerCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "NAME",
-                description = "Name of the worker, unique in the cell.")
+                description = "Name of the worker, unique in the cluster.")
         private String name;
 
         @Option(
@@ -49,20 +52,21 @@ public final class WorkerCommand {
                 names = "--address",
                 paramLabel = "HOST[:PORT]",
                 description =
-                        "Where clients reach it; it takes the next port, too (default: this host's address towards the nodes, port 20210).")
+                        "Address at which clients reach the worker, which also uses the next port (default: this host's address on"
+                                + " the route to the nodes, port 20210).")
         private String address;
 
         @Option(
                 names = "--memory",
                 paramLabel = "MB",
                 converter = MegabytesConverter.class,
-                description = "What it offers to sandboxes (default: 4096).")
+                description = "Memory that the worker offers to sandboxes (default: 4096).")
         private Integer memoryMb;
 
         @Option(
                 names = "--zone",
                 paramLabel = "N",
-                description = "Its failure zone, 0 to 63 (default: 0).")
+                description = "The worker's failure zone, 0 to 63 (default: 0).")
         private Integer zone;
 
         @Option(
@@ -117,10 +121,10 @@ public final class WorkerCommand {
                             "TCP",
                             "" + (self.port() + NodeProof.PORT_OFFSET),
                             hosts(nodes),
-                            "logs, repeats of calls"),
-                    new Opening("UDP", ephemeralPorts(), hosts(nodes), "answers of the nodes"));
+                            "logs, retries of calls"),
+                    new Opening("UDP", ephemeralPorts(), hosts(nodes), "responses of the nodes"));
             out.printf(
-                    "%nLet it in, on the operator's machine:%n  berth keys add %s %s --role worker --ingress %s%n",
+                    "%nAuthorise it on the operator's machine:%n  berth keys add %s %s --role worker --ingress %s%n",
                     quoted(worker), identity.publicKey(), quoted(ingress));
             printStart(settings);
         }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code berth workers …}. */
 @Command(
         name = "workers",
-        description = "Lists workers, takes them out of use and back, forgets lost ones.",
+        description = "Lists, drains and forgets workers.",
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({
     WorkersCommand.ListCommand.class,
@@ -38,7 +38,7 @@ public final class WorkersCommand {
     @Command(
             name = "list",
             description =
-                    "Lists the workers that the cell knows, with state, memory, sandboxes and CPU load.")
+                    "Lists the cluster's workers with their state, memory, sandboxes and CPU load.")
     static final class ListCommand extends CellCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
@@ -52,9 +52,10 @@ public final class WorkersCommand {
     @Command(
             name = "drain",
             description = {
-                "Takes a worker out of use and waits until it is empty.",
-                "Nothing new is placed there, replacements for provisioned sandboxes start elsewhere, idle sandboxes stop, "
-                        + "runs finish. Exits with 1 where the deadline passed with runs left."
+                "Drains a worker and waits until it is empty.",
+                "The worker gets no new invocations, its provisioned sandboxes are replaced on other workers, its idle "
+                        + "sandboxes stop, and running invocations finish. Exits with 1 if invocations were still running at the "
+                        + "deadline."
             })
     static final class DrainCommand extends WorkerCommand {
         @Mixin private DrainOptions drain;
@@ -70,8 +71,7 @@ public final class WorkersCommand {
     /** {@code berth workers undrain}. */
     @Command(
             name = "undrain",
-            description =
-                    "Takes a drain back: the worker is used again, unless its zone is evacuated.")
+            description = "Returns a drained worker to service, unless its zone is evacuated.")
     static final class UndrainCommand extends WorkerCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
@@ -91,8 +91,9 @@ public final class WorkersCommand {
     @Command(
             name = "forget",
             description = {
-                "For a worker whose machine is gone: what its runs held is free at once, not when their time limits are over.",
-                "Refused while the worker is heard of."
+                "Forgets a worker whose machine is gone.",
+                "The slots of its invocations are freed immediately instead of after their timeouts. The command fails "
+                        + "while the worker is still in contact with the cluster."
             })
     static final class ForgetCommand extends WorkerCommand {
         @Override

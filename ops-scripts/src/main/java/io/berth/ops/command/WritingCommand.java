@@ -13,7 +13,7 @@ public abstract class WritingCommand implements Runnable {
 
     /** Names the cell that is about to be changed; apart from the results, which programs read. */
     protected final void nameCell(final String name) {
-        output.err().println("cell: " + name);
+        output.err().println("cluster: " + name);
     }
 
     /** Says where it writes, before it runs. */

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /** {@code berth zones …}. */
 @Command(
         name = "zones",
-        description = "Takes all workers of a zone out of use, and back.",
+        description = "Evacuates and restores zones.",
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({
     ZonesCommand.EvacuateCommand.class,
@@ -33,8 +33,9 @@ public final class ZonesCommand {
     @Command(
             name = "evacuate",
             description = {
-                "Takes every worker of a zone out of use and waits until they are empty.",
-                "Those that register there later are out of use too, until 'berth zones restore'. Exits with 1 where the deadline passed with runs left."
+                "Drains every worker in a zone and waits until they are empty.",
+                "Workers that register in the zone later are drained too, until 'berth zones restore'. Exits with 1 if "
+                        + "invocations were still running at the deadline."
             })
     static final class EvacuateCommand extends ZoneCommand {
         @Mixin private DrainOptions drain;
@@ -49,12 +50,13 @@ public final class ZonesCommand {
     /** {@code berth zones restore}. */
     @Command(
             name = "restore",
-            description = "Takes an evacuation back; workers drained by name stay drained.")
+            description =
+                    "Returns an evacuated zone to service; workers that were drained by name stay drained.")
     static final class RestoreCommand extends ZoneCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             cell.restoreZone(zone);
-            out.println("zone " + zone + " is used again");
+            out.println("zone " + zone + " is back in service");
             return Map.of("restored", "zone " + zone);
         }
     }

@@ -79,12 +79,12 @@ class ConnectOptionsTest {
     @Test
     void shouldNotGuessAmongCells() throws IOException {
         cells("prod p:1\ntest: 0=t:1");
-        assertRefused("names prod, test: say which", options("")::ingress);
-        assertRefused("it names prod, test", options("", "--cell", "Prod")::ingress);
+        assertRefused("lists prod, test: choose one", options("")::ingress);
+        assertRefused("the file lists prod, test", options("", "--cell", "Prod")::ingress);
         cells("prod=p:1\nprod=t:1");
         assertRefused("line 2: prod is set again", options("")::ingress);
         cells("p:1,q:2");
-        assertRefused("a line is NAME = ", options("")::ingress);
+        assertRefused("each line must be NAME = ", options("")::ingress);
         cells("prod=p:1\ntest=t:1\ndefault=test");
         assertEquals("0=t:1", options("").ingress());
     }
@@ -95,8 +95,8 @@ class ConnectOptionsTest {
         final ConnectOptions load = options("a:1");
         load.typedOnly();
 
-        assertRefused("by --ingress alone", load::ingress);
-        assertRefused("give --ingress", options("", "--cell", "prod")::typedOnly);
+        assertRefused("with --ingress (the only way", load::ingress);
+        assertRefused("use --ingress", options("", "--cell", "prod")::typedOnly);
     }
 
     @Test

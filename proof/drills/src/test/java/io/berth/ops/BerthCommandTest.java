@@ -321,11 +321,12 @@ class BerthCommandTest {
     @Test
     void shouldLeadLoadAndRecoveryAwayFromTheWrongCell() {
         final String load =
-                "berth: --cell is not taken by a command that makes load: give --ingress";
+                "berth: a command that generates load does not accept --cell: use --ingress";
         assertLine(load, "soak", "--rate", "1", "--duration", "1", "--cell", "prod");
         assertLine(load, "replay", directory.toString(), "--cell", "prod");
         assertLine(
-                "berth: for the cell 0=a:1 (--ingress) this goes host by host: stop all nodes, then run it on a node's host with --config /etc/berth/node.properties",
+                "berth: for the cluster 0=a:1 (--ingress) this must be done on each host: stop all nodes,"
+                        + " then run the command on a node's host with --config /etc/berth/node.properties",
                 "cluster",
                 "restore",
                 "--from",

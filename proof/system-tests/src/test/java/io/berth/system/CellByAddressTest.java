@@ -51,7 +51,7 @@ class CellByAddressTest {
             awaitStatus("digests are equal on all nodes");
             ingress = hosts.ingress();
             assertEquals(
-                    "cell: " + ingress + " (--ingress)",
+                    "cluster: " + ingress + " (--ingress)",
                     ask("functions create kept").err().strip());
             ask(
                     "keys add worker-0 --role worker",

@@ -18,7 +18,7 @@ class FailoverCommandTest {
         "--kills=many,--kills",
         "--kills=0,leaves nothing to do",
         "--rate=0,--rate is 1 to 50000",
-        "--signal=HUP,'--signal is KILL, TERM or STOP, not HUP'",
+        "--signal=HUP,'--signal must be KILL, TERM or STOP, not HUP'",
         "--target=worker,'--target is leader, follower or any, not worker'",
         "--profile=slow,'--profile is default or fast, not slow'",
         "--threads=many,'--threads is dev or low-latency, not many'",

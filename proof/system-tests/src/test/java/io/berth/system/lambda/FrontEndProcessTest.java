@@ -65,7 +65,8 @@ class FrontEndProcessTest {
             if (hasUnreadKey) {
                 assertSays("AWS_ACCESS_KEY_ID", "front-end add-key --dir", dir);
             }
-            assertSays("still lets every user", "keys require --ingress", cell.cluster().ingress());
+            assertSays(
+                    "still accepts every user", "keys require --ingress", cell.cluster().ingress());
             cell.await("an answer of the cell", () -> status(cell, "POST", INVOKE) == 404);
 
             assertSays(url + " asks for an access key", "keys require --dir", dir);
