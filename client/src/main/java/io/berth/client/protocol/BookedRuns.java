@@ -109,7 +109,7 @@ final class BookedRuns {
 
     /** The balancer answers, yet the worker has not ended an idle booking: it may be dead. */
     void onStillPlaced(final long nowNs, final RequestSlot slot) {
-        if (slot.phase == Phase.BOOKED && nowNs - slot.idleSinceNs >= OVERDUE_NS) {
+        if (slot.phase() == Phase.BOOKED && nowNs - slot.idleSinceNs >= OVERDUE_NS) {
             sender.cancelOpen(nowNs, slot);
         }
     }
@@ -136,7 +136,7 @@ final class BookedRuns {
             run(nowNs, slot, call);
             return;
         }
-        slot.phase = Phase.BOOKED;
+        slot.enter(Phase.BOOKED);
         slot.pending &= ~RequestSlot.RUN;
         slot.payloadLeft = false;
         slot.runsSent = 0;
@@ -159,7 +159,7 @@ final class BookedRuns {
         final Placement placement = slot.placement;
         placement.sequence++;
         slot.call = call;
-        slot.phase = Phase.PLACED;
+        slot.enter(Phase.PLACED);
         slot.payloadLeft = false;
         slot.runsSent = 0;
         slot.logAtNs = Alarm.NEVER; // the log has nothing to say of a run that its worker answers
@@ -203,7 +203,7 @@ final class BookedRuns {
             slot.booked = false;
             slot.payloadLeft = false;
             slot.runsSent = 0;
-            slot.phase = Phase.REFUSED;
+            slot.enter(Phase.REFUSED);
             slot.pending &= ~RequestSlot.RUN;
             slot.runAtNs = Alarm.NEVER;
             slot.logDelayNs = core.settings.resendNs();
@@ -264,7 +264,7 @@ final class BookedRuns {
         RequestSlot oldest = null;
         for (int i = 0; i < core.slots.granted(); i++) {
             final RequestSlot slot = core.slots.at(i);
-            if (slot.phase == Phase.BOOKED
+            if (slot.phase() == Phase.BOOKED
                     && (oldest == null || slot.idleSinceNs < oldest.idleSinceNs)) {
                 oldest = slot;
             }
@@ -281,7 +281,7 @@ final class BookedRuns {
         } else if (slot.isAsking
                 && slot.cover.isOfUse(
                         nowNs - (isCounted(slot) ? COVER_NS : UNUSED_NS),
-                        slot.phase != Phase.SENT)) {
+                        slot.phase() != Phase.SENT)) {
             slot.call.deadlineAtNs = nextCheckNs(nowNs, slot);
             core.alarm.at(slot.call.deadlineAtNs);
         } else {

@@ -119,7 +119,7 @@ final class CallQueue {
         // The slots go with the id. Nothing starts before the next welcome, whatever a callback
         // does. What ends now must not take its callers' next calls to the bookings of the old id.
         for (int i = 0; i < core.slots.granted(); i++) {
-            if (core.slots.at(i).phase == RequestSlot.Phase.BOOKED) {
+            if (core.slots.at(i).phase() == RequestSlot.Phase.BOOKED) {
                 sender.free(core.slots.at(i), false);
             }
         }

@@ -54,7 +54,7 @@ final class RequestSender {
             call.line.startAsking(slot, call);
         }
         slot.sequence++;
-        slot.phase = Phase.SENT;
+        slot.enter(Phase.SENT);
         slot.call = call;
         call.slot = slot;
         call.outcome.attempts++;
@@ -108,11 +108,11 @@ final class RequestSender {
             // the one before stands.
             slot.sequence--;
             forget(slot);
-            slot.phase = Phase.FREE;
+            slot.enter(Phase.FREE);
             core.slots.addFree(slot);
             return;
         }
-        slot.phase = Phase.CANCELLING;
+        slot.enter(Phase.CANCELLING);
         slot.cancelsSent = 0;
         slot.logDelayNs = roundTrip.pauseNs();
         slot.pending = RequestSlot.CANCEL | release;
@@ -144,7 +144,7 @@ final class RequestSender {
             slot.call.line.remove(slot.call);
         }
         if (slot.line != null) {
-            if (slot.phase == Phase.BOOKED) {
+            if (slot.phase() == Phase.BOOKED) {
                 slot.line.removeIdle(slot);
             }
             stopAsking(slot);
@@ -175,7 +175,7 @@ final class RequestSender {
         leaveLine(slot);
         repeats.leave(slot);
         slot.call = null;
-        slot.phase = Phase.FREE;
+        slot.enter(Phase.FREE);
         slot.previousEnded = endKnown;
         slot.pending &= RequestSlot.RELEASE;
         slot.resyncWanted = false;
@@ -204,7 +204,7 @@ final class RequestSender {
     /** The answer is not final: ask again after a while, in case the next one gets lost. */
     void armResync(final long nowNs, final RequestSlot slot) {
         final long interval;
-        switch (slot.phase) {
+        switch (slot.phase()) {
             case RUNNING:
                 interval = core.settings.resyncIntervalNs() * RUNNING_RESYNC_FACTOR;
                 break;
@@ -236,7 +236,7 @@ final class RequestSender {
                 if (slot.call.cancelRequested) {
                     slot.pending |= RequestSlot.CANCEL;
                 }
-            } else if (slot.phase == Phase.CANCELLING) {
+            } else if (slot.phase() == Phase.CANCELLING) {
                 slot.pending |= RequestSlot.CANCEL;
             }
             if (slot.pending != 0) {
@@ -253,7 +253,7 @@ final class RequestSender {
             onLogTimer(nowNs, slot);
         }
         if (nowNs >= slot.runAtNs
-                && (slot.phase == Phase.RUN_SENT || slot.phase == Phase.RUNNING)) {
+                && (slot.phase() == Phase.RUN_SENT || slot.phase() == Phase.RUNNING)) {
             slot.pending |= RequestSlot.RUN;
         }
         if (slot.pending != 0) {
@@ -313,7 +313,7 @@ final class RequestSender {
 
     private void onLogTimer(final long nowNs, final RequestSlot slot) {
         slot.logAtNs = Alarm.NEVER;
-        if (slot.phase == Phase.CANCELLING) {
+        if (slot.phase() == Phase.CANCELLING) {
             if (slot.cancelsSent >= MOST_CANCELS) {
                 // The next sequence of this slot cancels what is left of it.
                 free(slot, false);
@@ -324,7 +324,7 @@ final class RequestSender {
             if (slot.call.cancelRequested) {
                 slot.pending |= RequestSlot.CANCEL;
             }
-            if (slot.phase == Phase.SENT) {
+            if (slot.phase() == Phase.SENT) {
                 slot.pending |= RequestSlot.INVOKE;
             } else if (slot.loggedEnd == null) {
                 slot.resyncWanted = true;
@@ -434,12 +434,12 @@ final class RequestSender {
                 armResync(nowNs, slot); // its worker may be gone
             }
         }
-        if (slot.phase == Phase.PLACED) {
-            slot.phase = Phase.RUN_SENT;
+        if (slot.phase() == Phase.PLACED) {
+            slot.enter(Phase.RUN_SENT);
         }
         slot.runAtNs = nowNs + core.jitter.around(slot.runDelayNs);
         slot.runDelayNs =
-                slot.phase == Phase.RUNNING
+                slot.phase() == Phase.RUNNING
                         ? core.settings.probeIntervalNs()
                         : Math.min(2 * slot.runDelayNs, core.settings.resendMaxNs());
         core.alarm.at(slot.runAtNs);

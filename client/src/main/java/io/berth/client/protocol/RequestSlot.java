@@ -3,24 +3,8 @@ package io.berth.client.protocol;
 import io.berth.schemas.protocol.InvocationState;
 
 /**
- * One request slot of the client id (rule 12): at most one open request, numbered by a sequence
- * that only grows. Where the request stands, and what leads on:
- *
- * <pre>
- * FREE       a call begins: SENT
- * SENT       Waiting: WAITING        Placed: PLACED
- * WAITING    Placed: PLACED          NotKnown: SENT
- * PLACED     the payload leaves: RUN_SENT
- * RUN_SENT   RunStatus: RUNNING      RunRefused: REFUSED
- * RUNNING    RunRefused: REFUSED
- * REFUSED    RunStatus: RUNNING
- * BOOKED     a call comes: PLACED
- * CANCELLING the balancer knows, or is given up: FREE
- * </pre>
- *
- * A newer placement leads to PLACED from anywhere. An end of the request frees the slot; an end
- * that only this client knows of leads to CANCELLING. A placement that is a booking stays in the
- * slot for run after run: BOOKED is between two of them.
+ * One request slot of the client id (rule 12). It holds at most one open request, whose sequence
+ * number only grows. {@link Phase#mayFollow} is the table of its transitions.
  */
 final class RequestSlot {
     enum Phase {
@@ -40,7 +24,23 @@ final class RequestSlot {
         /** Nothing runs under the booking. */
         BOOKED,
         /** The call has ended here; the balancer is being told. */
-        CANCELLING
+        CANCELLING;
+
+        /** Returns whether a slot may enter this phase from the given one. */
+        boolean mayFollow(final Phase before) {
+            final boolean isOpen = before != FREE && before != CANCELLING;
+            final boolean hasPlacement = isOpen && before != SENT && before != WAITING;
+            return switch (this) {
+                case FREE -> true;
+                // A new request, a retry, or the balancer does not know the request.
+                case SENT -> before != CANCELLING;
+                case WAITING -> before == SENT;
+                // A newer placement can arrive at any time.
+                case PLACED, CANCELLING -> isOpen;
+                case RUN_SENT, REFUSED, BOOKED -> hasPlacement;
+                case RUNNING -> before == RUN_SENT || before == RUNNING || before == REFUSED;
+            };
+        }
     }
 
     static final int INVOKE = 1;
@@ -49,7 +49,7 @@ final class RequestSlot {
     static final int RUN = 8;
 
     final int index;
-    Phase phase = Phase.FREE;
+    private Phase phase = Phase.FREE;
     long sequence;
     Call call;
 
@@ -139,6 +139,17 @@ final class RequestSlot {
 
     RequestSlot(final int index) {
         this.index = index;
+    }
+
+    Phase phase() {
+        return phase;
+    }
+
+    /** Tests, simulations and fuzzers run with assertions, and so check every transition. */
+    void enter(final Phase next) {
+        assert next.mayFollow(phase)
+                : "request slot " + index + " went from " + phase + " to " + next;
+        phase = next;
     }
 
     /**

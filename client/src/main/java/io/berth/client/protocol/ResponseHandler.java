@@ -62,7 +62,7 @@ final class ResponseHandler {
         core.session.highestToken = Math.max(core.session.highestToken, token);
         final Call call = slot.call;
         if (call == null) {
-            if (!slot.previousEnded || slot.phase == Phase.CANCELLING) {
+            if (!slot.previousEnded || slot.phase() == Phase.CANCELLING) {
                 sender.releasePlacement(nowNs, slot, token);
             } else {
                 core.counters.ignored++;
@@ -77,17 +77,17 @@ final class ResponseHandler {
         if (slot.placed) {
             core.counters.newerPlacements++;
         }
-        if (slot.phase == Phase.BOOKED) {
+        if (slot.phase() == Phase.BOOKED) {
             slot.line.removeIdle(slot);
         }
-        final boolean isAtOnce = slot.phase == Phase.SENT;
+        final boolean isAtOnce = slot.phase() == Phase.SENT;
         // A newer token exists only because the older one is known never to have begun (rules 20
         // and 23).
         slot.payloadLeft = false;
         slot.runsSent = 0;
         slot.placed = true;
         slot.placement.set(offered, endpoint);
-        slot.phase = Phase.PLACED;
+        slot.enter(Phase.PLACED);
         slot.booked = slot.line != null && slot.placement.isBooking();
         if (slot.booked) {
             slot.line.bookedNs = nowNs;
@@ -162,11 +162,11 @@ final class ResponseHandler {
         if (!slot.isSpare()) {
             core.named(slot.call, message.invocationId());
         }
-        if (slot.phase == Phase.SENT) {
-            slot.phase = Phase.WAITING;
+        if (slot.phase() == Phase.SENT) {
+            slot.enter(Phase.WAITING);
         }
         answered(nowNs, slot);
-        if (slot.phase == Phase.WAITING) {
+        if (slot.phase() == Phase.WAITING) {
             booked.onWaiting(nowNs, slot, FullMark.isIn(message.position()));
         }
     }
@@ -304,7 +304,7 @@ final class ResponseHandler {
             core.counters.ignored++;
             return;
         }
-        slot.phase = Phase.SENT;
+        slot.enter(Phase.SENT);
         slot.placed = false;
         slot.pending &= ~RequestSlot.RUN;
         slot.logDelayNs = core.settings.resendNs();
@@ -379,10 +379,10 @@ final class ResponseHandler {
 
     /** The worker receives, runs or delivers. */
     void onUnderWay(final long nowNs, final RequestSlot slot) {
-        if (slot.phase == Phase.RUN_SENT
-                || slot.phase == Phase.RUNNING
-                || slot.phase == Phase.REFUSED) {
-            slot.phase = Phase.RUNNING;
+        if (slot.phase() == Phase.RUN_SENT
+                || slot.phase() == Phase.RUNNING
+                || slot.phase() == Phase.REFUSED) {
+            slot.enter(Phase.RUNNING);
             slot.pending &= ~RequestSlot.RUN;
             sender.armProbe(nowNs, slot);
         }
@@ -393,7 +393,7 @@ final class ResponseHandler {
                 findRun(message.requestSlot(), message.sequence(), message.token());
         if (slot == null
                 || slot.call == null
-                || (slot.phase != Phase.RUN_SENT && slot.phase != Phase.RUNNING)) {
+                || (slot.phase() != Phase.RUN_SENT && slot.phase() != Phase.RUNNING)) {
             core.counters.ignored++;
             return;
         }
@@ -413,7 +413,7 @@ final class ResponseHandler {
     }
 
     private void awaitLog(final long nowNs, final RequestSlot slot) {
-        slot.phase = Phase.REFUSED;
+        slot.enter(Phase.REFUSED);
         slot.pending &= ~RequestSlot.RUN;
         slot.runAtNs = Alarm.NEVER;
         slot.logDelayNs = core.settings.resendNs();
@@ -517,7 +517,7 @@ final class ResponseHandler {
         slot.resultLimitNs = Alarm.after(nowNs, core.settings.resultWaitNs());
         core.alarm.at(slot.resultLimitNs);
         // Asked for once more after a refusal too: its worker has the result, or refuses again.
-        slot.phase = Phase.RUN_SENT;
+        slot.enter(Phase.RUN_SENT);
         sender.sendRun(nowNs, slot);
     }
 
@@ -565,7 +565,7 @@ final class ResponseHandler {
     }
 
     private boolean isOver(final RequestSlot slot) {
-        if (slot.phase == Phase.FREE) {
+        if (slot.phase() == Phase.FREE) {
             core.counters.ignored++;
             return true;
         }

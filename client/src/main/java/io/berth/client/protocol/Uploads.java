@@ -106,7 +106,7 @@ final class Uploads {
             final Upload upload = underWay.get(turn);
             if (upload.isWanted
                     && !upload.isOver()
-                    && upload.slot.phase != RequestSlot.Phase.REFUSED) {
+                    && upload.slot.phase() != RequestSlot.Phase.REFUSED) {
                 output.viewPayload(upload.call.attachment, view);
                 work += sendChunk(nowNs, upload);
                 view.wrap(EMPTY);

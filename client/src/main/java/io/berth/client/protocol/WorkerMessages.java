@@ -113,7 +113,7 @@ final class WorkerMessages {
     private void onWanted(final long nowNs, final PayloadWantedDecoder message) {
         final RequestSlot slot =
                 responses.findRun(message.requestSlot(), message.sequence(), message.token());
-        if (slot != null && slot.call != null && slot.phase == RequestSlot.Phase.RUN_SENT) {
+        if (slot != null && slot.call != null && slot.phase() == RequestSlot.Phase.RUN_SENT) {
             responses.onUnderWay(nowNs, slot);
             core.uploads.onWanted(nowNs, slot, message);
         }

@@ -143,7 +143,7 @@ class CallTableTest {
     private static String stateOf(final ClientWorld world) {
         final RequestSlot slot = world.protocol.requestSlot(0);
         if (!world.out.ends.isEmpty()) {
-            if (null == slot || Phase.CANCELLING != slot.phase) {
+            if (null == slot || Phase.CANCELLING != slot.phase()) {
                 return "DONE";
             }
             return slot.payloadLeft ? "ABANDONED" : "CANCELLING";
@@ -154,7 +154,7 @@ class CallTableTest {
         if (slot.call.cancelRequested) {
             return "STOPPING";
         }
-        return Phase.RUN_SENT == slot.phase ? "RUNNING" : slot.phase.name();
+        return Phase.RUN_SENT == slot.phase() ? "RUNNING" : slot.phase().name();
     }
 
     private static void enter(

@@ -22,6 +22,8 @@ final class MutantClassLoader extends ClassLoader {
     MutantClassLoader(final Map<String, byte[]> mutated, final ClassLoader parent) {
         super(parent);
         this.mutated = mutated;
+        // The checkers must find a mistake, not an assertion in the mutated code.
+        clearAssertionStatus();
     }
 
     @Override
