@@ -1,9 +1,32 @@
 /**
- * The rules of the placement state machine: which call runs on which sandbox, and which call waits.
- * The same log entries give the same decisions on every node: there is no clock, thread, I/O,
- * logging or floating point here. Entries come in through {@link
- * io.berth.placement.PlacementStateMachine}, decisions go out through {@link
- * io.berth.placement.PlacementOutput}. What the rules remember from one entry to the next is in
- * {@link io.berth.placement.state}. Not thread safe: one thread feeds it.
+ * The rules of the placement state machine, which decide on which sandbox a call runs and which
+ * call waits. The same log entries give the same decisions on every node, because this package uses
+ * no clock, thread, I/O, logging or floating point. One thread feeds it.
+ *
+ * <p>Entries come in through {@link io.berth.placement.PlacementStateMachine}, and decisions leave
+ * through {@link io.berth.placement.PlacementOutput}. The subpackages hold the state, its
+ * snapshots, the messages, and the views for operators. The rules reach each other through {@code
+ * PlacementCore}. By subject, they are:
+ *
+ * <ul>
+ *   <li>Each entry and its bounded work: {@code LogEntries}, {@code Deadlines}, {@code Sweeps},
+ *       {@code StepBudget}, {@code DigestWalk}.
+ *   <li>Clients and calls: {@code ClientSessions}, {@code HelloValidator}, {@code RequestHandler},
+ *       {@code ResponseCache}, {@code Invocations}.
+ *   <li>Limits: {@code ConcurrencyLimits}, {@code TenantQuotas}, {@code ScaleUpBudget}.
+ *   <li>Queues and fairness: {@code QueueScheduler}, {@code CapacityQueue}, {@code
+ *       DeficitRoundRobin}, {@code FairShares}, {@code WaitReason}, {@code WorkConservation}.
+ *   <li>Bookings: {@code Bookings}, {@code Recalls}, {@code Leases}.
+ *   <li>Starting sandboxes: {@code ColdStarts}, {@code SandboxDemand}, {@code WorkerChoice} and its
+ *       policies, {@code StartFailures}, {@code ProvisionedConcurrency}.
+ *   <li>Using and stopping sandboxes: {@code Sandboxes}, {@code WarmPool}, {@code SharedSandboxes},
+ *       {@code KeepAlive}, {@code Eviction}, {@code SharedEviction}.
+ *   <li>CPU load: {@code WorkerLoads}, {@code CpuGate}, {@code Rebalancer}.
+ *   <li>Workers: {@code WorkerSessions}, {@code WorkerCommands}, {@code WorkerEventHandler}, {@code
+ *       WorkerReports}, {@code WorkerDrains}.
+ *   <li>Functions: {@code FunctionService}, {@code Versions}, {@code Aliases}.
+ *   <li>Operators: {@code Operators}, {@code VersionOperators}, {@code CellPolicy}, {@code
+ *       CellEpochs}, {@code InvocationQueries}, {@code BookingQueries}.
+ * </ul>
  */
 package io.berth.placement;

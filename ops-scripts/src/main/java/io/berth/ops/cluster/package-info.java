@@ -1,5 +1,2 @@
-/**
- * A local cluster of real processes: settings, ports, keys, start, signals, status, end. Used by
- * the commands and by the system tests.
- */
+/** Operations on the nodes of a cluster: status, snapshots, backup, restore, restart and resize. */
 package io.berth.ops.cluster;
