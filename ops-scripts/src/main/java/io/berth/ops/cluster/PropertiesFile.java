@@ -1,9 +1,9 @@
 package io.berth.ops.cluster;
 
+import io.berth.config.SettingsFile;
 import io.berth.config.TextFile;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 
 /**
@@ -23,19 +22,10 @@ public final class PropertiesFile {
 
     /** What a file has; nothing where there is none. */
     static Map<String, String> read(final Path file) throws IOException {
-        final Map<String, String> values = new TreeMap<>();
-        if (Files.isRegularFile(file)) {
-            final Properties properties = new Properties();
-            try {
-                properties.load(new StringReader(String.join("\n", lines(file))));
-            } catch (final IllegalArgumentException ex) {
-                throw new IOException(file + " is not a properties file: " + ex.getMessage(), ex);
-            }
-            properties
-                    .stringPropertyNames()
-                    .forEach(k -> values.put(k, properties.getProperty(k).strip()));
-        }
-        return values;
+        return new TreeMap<>(
+                Files.isRegularFile(file)
+                        ? SettingsFile.read(lines(file), warning -> {})
+                        : Map.of());
     }
 
     /** Makes a file anew. */
