@@ -24,16 +24,30 @@ public final class AnyNode {
      */
     public byte[] ask(final String request, final byte[] body, final int limitMs)
             throws IOException {
+        return ask(request, body, limitMs, in -> in.readNBytes(ControlJson.MOST_BYTES));
+    }
+
+    /** Reads a response. If that fails, the next node is asked. */
+    public interface Reader<T> {
+        T read(InputStream response) throws IOException;
+    }
+
+    /** The same for a response of any format. */
+    public <T> T ask(
+            final String request, final byte[] body, final int limitMs, final Reader<T> reader)
+            throws IOException {
         final StringJoiner reasons = new StringJoiner("; ");
         final int start = first;
         IOException no = null;
         for (int i = 0; i < nodes.size(); i++) {
             final int node = (start + i) % nodes.size();
             try (InputStream in = nodes.get(node).open(request, body, limitMs)) {
-                final byte[] answer = in.readNBytes(ControlJson.MOST_BYTES);
+                final T answer = reader.read(in);
                 first = node;
                 return answer;
             } catch (final IOException problem) {
+                // Other threads need not wait for this node again.
+                first = (node + 1) % nodes.size();
                 // The next node is asked all the same: this one may lag.
                 if (ControlException.is(problem, ControlException.REFUSED)
                         || ControlException.is(problem, ControlException.NOT_FOUND)) {

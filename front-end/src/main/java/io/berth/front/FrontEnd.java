@@ -5,7 +5,6 @@ import io.berth.client.transport.KeyFinder;
 import io.berth.config.BackgroundThread;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
-import io.berth.control.ControlChannel;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.KeyGate;
 import io.berth.front.access.LoopbackGate;
@@ -105,9 +104,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 new OnceInvoker(
                         new CallSlots(
                                 Invoker.of(cell.calls()), secondClient, ClientSettings.MAX_SLOTS),
-                        new NodeLookout(
-                                ControlChannel.to(
-                                        cell.ingress(), () -> KeyFinder.find(cell.ingress()))),
+                        new NodeLookout(nodes),
                         System::nanoTime);
         final Invoker invoker = new CapacityCheck(once, new WorkerSizes(nodes));
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());

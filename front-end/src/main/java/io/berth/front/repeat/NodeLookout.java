@@ -1,11 +1,10 @@
 package io.berth.front.repeat;
 
+import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.front.http.TenantPool;
 import io.berth.repeat.Look;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -15,12 +14,11 @@ public final class NodeLookout implements Lookout {
     private static final int LIMIT_MS = 6_000;
     private static final int MAX_WAITING = 1 << 16;
 
-    private final List<ControlChannel> nodes;
+    private final AnyNode nodes;
     private final TenantPool threads = new TenantPool("berth-front-look", THREADS, MAX_WAITING);
-    private volatile int preferred;
 
     /** Has threads only while it is used. */
-    public NodeLookout(final List<ControlChannel> nodes) {
+    public NodeLookout(final AnyNode nodes) {
         this.nodes = nodes;
     }
 
@@ -49,14 +47,10 @@ public final class NodeLookout implements Lookout {
                         question.reachMs(),
                         "worker",
                         question.workerId());
-        final int first = preferred;
-        for (int i = first; i < first + nodes.size(); i++) {
-            try (InputStream in = nodes.get(i % nodes.size()).open(request, null, LIMIT_MS)) {
-                return Answer.read(in);
-            } catch (final IOException silent) {
-                preferred = (i + 1) % nodes.size();
-            }
+        try {
+            return nodes.ask(request, null, LIMIT_MS, Answer::read);
+        } catch (final IOException silent) {
+            return Answer.NONE;
         }
-        return Answer.NONE;
     }
 }
