@@ -35,7 +35,7 @@ final class ClusterTimers {
         cluster.idleStrategy().reset();
         while (!cluster.scheduleTimer(timerId, deadline)) {
             if (clock.nanoTime() - giveUpNs > 0) {
-                throw new AgentTerminationException("the consensus module takes no timer");
+                throw new AgentTerminationException("the consensus module did not accept a timer");
             }
             cluster.idleStrategy().idle();
         }

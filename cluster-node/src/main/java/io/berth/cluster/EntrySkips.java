@@ -58,7 +58,7 @@ final class EntrySkips {
                     KEY
                             + ": no entry ends at position "
                             + nextPosition
-                            + ", nothing was left out there");
+                            + ", so nothing was skipped there");
             point(next + 1);
         }
         if (position < nextPosition) {

@@ -40,11 +40,15 @@ final class EpochWatch {
         }
         if (heart.held() != held) {
             held = heart.held();
-            log.accept(held ? "the cell issues nothing: " + why(heart) : "the cell issues again");
+            log.accept(
+                    held
+                            ? "the cluster has stopped placing calls: " + why(heart)
+                            : "the cluster is placing calls again");
         }
         if (proofs >= tellAt) {
             log.accept(
-                    "ALARM: the state went back: peers have shown numbers that it never issued, "
+                    "ALARM: the state went back: clients or workers have shown IDs that the"
+                            + " cluster never issued, "
                             + proofs
                             + " times so far; run 'berth cluster raise-epoch'");
             tellAt = proofs * 2;
@@ -55,7 +59,7 @@ final class EpochWatch {
 
     private void changed(final int newEpoch, final boolean isReplay) {
         if (epoch != 0 && !isReplay) {
-            log.accept("the cell epoch was raised from " + epoch + " to " + newEpoch);
+            log.accept("the cluster epoch was raised from " + epoch + " to " + newEpoch);
         }
         epoch = newEpoch;
         keeper.accept(newEpoch);

@@ -40,7 +40,7 @@ final class LeadershipLog {
     void onLeadershipLost() {
         if (isSaidToLead) {
             isSaidToLead = false;
-            log.accept("leads no longer");
+            log.accept("is no longer the leader");
         }
     }
 

@@ -337,7 +337,7 @@ public final class PlacementClusteredService implements ClusteredService {
         if (!storage.fitsSnapshot()) {
             // Such a snapshot does not count and the node goes on; one cut off would end it.
             throw new ClusterException(
-                    "no snapshot is taken here: only "
+                    "skipping the snapshot on this node: only "
                             + (storage.freeBytes() >> 20)
                             + " MiB are free on the disk");
         }
@@ -432,7 +432,7 @@ public final class PlacementClusteredService implements ClusteredService {
         log.accept(
                 "the entry at log position "
                         + position
-                        + " was left out as berth.skip.entry says: rolling digest "
+                        + " was skipped because of berth.skip.entry: rolling digest "
                         + EntrySkip.digest(digestBefore)
                         + " before, "
                         + EntrySkip.digest(digestAfter)
@@ -515,9 +515,9 @@ public final class PlacementClusteredService implements ClusteredService {
                         + entry
                         + ") could not be applied, the node stops: "
                         + failed.failure()
-                        + "; where every node stops there, berth.skip.entry="
+                        + "; if every node stops there, berth.skip.entry="
                         + failed.skip()
-                        + " on all of them leaves it out");
+                        + " on all of them skips it");
         failures.accept(failed);
         return new AgentTerminationException(failure);
     }
@@ -550,7 +550,8 @@ public final class PlacementClusteredService implements ClusteredService {
         @Override
         public void onOversizedEgress(final int length) {
             counters.increment(ServiceCounters.Kind.INTERNAL_ERRORS);
-            log.accept("an answer of " + length + " bytes is above the bound and was not sent");
+            log.accept(
+                    "a response of " + length + " bytes exceeds the size limit and was not sent");
         }
     }
 }

@@ -78,7 +78,7 @@ public final class ServiceWindow {
             throws IOException {
         final T answer = position < 0 ? null : ask(copy, LONG_WAIT_MS);
         if (answer == null) {
-            throw new IOException("its service had no time");
+            throw new IOException("its state machine is too busy to respond");
         }
         return answer;
     }

@@ -74,7 +74,7 @@ final class WorkerKeyCheck {
     private void tell(final String worker, final KeyFinding finding) {
         if (finding == KeyFinding.SAME) {
             if (told.remove(worker) != null) {
-                log.accept("worker " + worker + " has the key of this node now");
+                log.accept("worker " + worker + " now has the same key as this node");
             }
             return;
         }
@@ -88,7 +88,7 @@ final class WorkerKeyCheck {
                             + " is refused: berth.keys.file of this node has "
                             + (finding == KeyFinding.MISSING
                                     ? "no key for it"
-                                    : "another key for it than the worker has"));
+                                    : "a different key for it"));
         }
     }
 }

@@ -89,7 +89,7 @@ final class AccessKeeper implements AutoCloseable {
             hasComplained = false;
         } catch (final IOException failure) {
             if (!hasComplained) {
-                ctx.log().accept("the keys in force could not be kept: " + failure.getMessage());
+                ctx.log().accept("could not save the access list to disk: " + failure.getMessage());
             }
             hasComplained = true;
         }

@@ -39,7 +39,7 @@ final class AttemptRoute implements ControlRoute {
         final long only = request.number("worker");
         // A node that is cut off hears of no new worker, and would miss a run there.
         if (only == 0 && !isSettled.getAsBoolean()) {
-            throw new ControlException(ControlException.BUSY, "it neither leads nor follows");
+            throw new ControlException(ControlException.BUSY, "it is neither leader nor follower");
         }
         // In this order: who joins meanwhile is asked needlessly, who is lost meanwhile counts.
         final long roster =

@@ -22,7 +22,7 @@ final class AuditRoute implements ControlRoute {
         final Predicate<String> tenants = visible(request.grant(), request.parameter("tenant"));
         try (NodeOperations counters = NodeOperations.open(node.configuration().aeronDir())) {
             if (!counters.status().isLeader()) {
-                throw new ControlException(ControlException.BUSY, "it does not lead");
+                throw new ControlException(ControlException.BUSY, "it is not the leader");
             }
             if (counters.counter(ServiceCounters.Kind.FEATURE_LEVEL) < AuditLog.LEVEL) {
                 throw new ControlException(
@@ -54,7 +54,8 @@ final class AuditRoute implements ControlRoute {
         if (grant.role() != KeyRole.OWNER || !asked.isEmpty() && !grant.tenants().contains(asked)) {
             throw new ControlException(
                     ControlException.REFUSED,
-                    "this needs the key of an operator or of an owner of the tenant: name its file with --key or BERTH_KEY");
+                    "this needs the key of an operator or of an owner of the tenant: pass its"
+                            + " file with --key or BERTH_KEY");
         }
         return asked.isEmpty() ? grant.tenants()::contains : asked::equals;
     }

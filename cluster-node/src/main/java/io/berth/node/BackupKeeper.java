@@ -123,7 +123,7 @@ final class BackupKeeper implements AutoCloseable {
             throw new FileSystemException(
                     null,
                     null,
-                    "its disk has %d MiB free, %d MiB are wanted"
+                    "its disk has %d MiB free, %d MiB are needed"
                             .formatted(free >> 20, wanted >> 20));
         }
         backup.writeTo(target, configuration.ingress(), configuration.nodeId());

@@ -318,7 +318,7 @@ public final class BerthNode implements AutoCloseable {
         /** Validates what only holds between values, and derives the rest. */
         public void conclude() {
             if (concluded) {
-                throw new IllegalStateException("a node context is used once");
+                throw new IllegalStateException("a node context can be used only once");
             }
             concluded = true;
             final long heartbeatTimeoutNs = configuration.failover().heartbeatTimeoutNs();
@@ -332,9 +332,9 @@ public final class BerthNode implements AutoCloseable {
                     || Outbox.MAX_MESSAGE_LENGTH + SESSION_HEADER_LENGTH
                             > configuration.egressTermLength() / 8) {
                 throw NodeStartException.badConfiguration(
-                        "berth.egress.term: an answer of "
+                        "berth.egress.term: a response of "
                                 + Outbox.MAX_MESSAGE_LENGTH
-                                + " bytes does not fit the egress channel (rule 31)");
+                                + " bytes does not fit the egress channel");
             }
             final boolean dev = configuration.profile() == NodeProfile.DEV;
             waits = dev ? new NodeWaits(configuration.failover().heartbeatIntervalNs()) : null;
@@ -345,8 +345,8 @@ public final class BerthNode implements AutoCloseable {
             version = new LoggedVersion(configuration.nodeDir());
             if (!FOLLOWS_LEVELS) {
                 log.accept(
-                        "Aeron Cluster was in use before in this process: the node ends when the"
-                                + " feature level of the cell changes, start it again then");
+                        "Aeron Cluster was in use before in this process: the node will exit when"
+                                + " the cluster's feature level changes and must then be restarted");
             }
         }
 
@@ -438,7 +438,8 @@ public final class BerthNode implements AutoCloseable {
 
         private void endLateCandidate() {
             log.accept(
-                    "stood still as a candidate until its votes expired: this node ends, to be started again");
+                    "stalled as a candidate until its votes expired: this node exits and must be"
+                            + " restarted");
             terminationHook.run();
         }
 
@@ -545,7 +546,7 @@ public final class BerthNode implements AutoCloseable {
             try {
                 EpochFiles.keepUsed(configuration.nodeDir(), epoch);
             } catch (final IOException failure) {
-                log.accept("the cell epoch could not be kept: " + failure.getMessage());
+                log.accept("could not save the cluster epoch to disk: " + failure.getMessage());
             }
         }
 

@@ -40,7 +40,8 @@ final class CellLogsRoute implements ControlRoute {
                                                         + query.function()));
         try {
             if (!turns.tryAcquire(TURN_S, TimeUnit.SECONDS)) {
-                throw new ControlException(ControlException.BUSY, "too many ask it for logs");
+                throw new ControlException(
+                        ControlException.BUSY, "too many concurrent log requests: try again");
             }
             try {
                 request.answer(

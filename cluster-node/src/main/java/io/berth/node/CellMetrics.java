@@ -15,57 +15,49 @@ final class CellMetrics {
     /** What happened while this node led. */
     static void addCounts(final Samples samples, final CellOverview cell) {
         samples.addEach(
-                "berth_calls_placed_total", "Calls that got a sandbox", "kind", cell.placements());
+                "berth_calls_placed_total", "Calls placed in a sandbox", "kind", cell.placements());
         samples.addEach(
                 "berth_calls_ended_total",
-                "Calls that ended and were not refused",
+                "Calls finished, excluding rejected ones",
                 "end",
                 cell.ends());
         samples.addEach(
-                "berth_calls_refused_total",
-                "Requests that were refused",
-                "reason",
-                cell.refusals());
+                "berth_calls_refused_total", "Requests rejected", "reason", cell.refusals());
         add(
                 samples,
                 "berth_call_wait_seconds",
-                "From the arrival in the log to the placement",
+                "Time from a call's Raft log entry to its placement",
                 cell.waits());
         add(
                 samples,
                 "berth_call_run_seconds",
-                "Run time; under a booking the mean of each second",
+                "Run duration; booked runs count with the mean of each second",
                 cell.runs());
-        add(
-                samples,
-                "berth_sandbox_start_seconds",
-                "Time that a sandbox took to start",
-                cell.starts());
+        add(samples, "berth_sandbox_start_seconds", "Sandbox start time", cell.starts());
         for (final CellOverview.FunctionUse one : cell.functions()) {
             final String[] labels = labels(one);
-            samples.add("berth_function_runs_total", "Runs that ended", one.runs(), labels);
+            samples.add("berth_function_runs_total", "Runs finished", one.runs(), labels);
             samples.add(
                     "berth_function_run_seconds_total",
-                    "Their run time",
+                    "Total duration of finished runs",
                     one.runNs() / 1e9,
                     labels);
             samples.add(
                     "berth_function_cold_total",
-                    "Calls that waited for a start",
+                    "Calls that waited for a cold start",
                     one.cold(),
                     labels);
-            samples.add(
-                    "berth_function_refused_total",
-                    "Requests that were refused",
-                    one.refused(),
-                    labels);
+            samples.add("berth_function_refused_total", "Requests rejected", one.refused(), labels);
         }
     }
 
     /** What there is now; told by the leader alone. */
     static void addState(final Samples samples, final CellOverview cell) {
-        samples.add("berth_calls_queued", "Calls that wait", cell.queued());
-        samples.add("berth_calls_in_flight", "Slots that calls and bookings hold", cell.inFlight());
+        samples.add("berth_calls_queued", "Queued calls", cell.queued());
+        samples.add(
+                "berth_calls_in_flight",
+                "Concurrency slots held by calls and bookings",
+                cell.inFlight());
         samples.add("berth_functions", "Functions", cell.functionCount());
         samples.add("berth_clients", "Clients", cell.clients());
         samples.add(
@@ -80,17 +72,18 @@ final class CellMetrics {
         samples.addEach("berth_sandboxes", "Sandboxes", "state", cell.sandboxStates());
         for (final CellOverview.FunctionUse one : cell.functions()) {
             final String[] labels = labels(one);
-            samples.add("berth_function_in_flight", "Slots held", one.inFlight(), labels);
-            samples.add("berth_function_queued", "Calls that wait", one.queued(), labels);
+            samples.add(
+                    "berth_function_in_flight", "Concurrency slots in use", one.inFlight(), labels);
+            samples.add("berth_function_queued", "Queued calls", one.queued(), labels);
             samples.add("berth_function_sandboxes", "Sandboxes", one.sandboxes(), labels);
             samples.add(
                     "berth_function_slots_per_sandbox",
-                    "Calls that a sandbox takes at once",
+                    "Concurrent calls allowed per sandbox",
                     one.perSandbox(),
                     labels);
             samples.add(
                     "berth_function_failed_starts",
-                    "Starts in a row that failed",
+                    "Consecutive failed sandbox starts",
                     one.failedStarts(),
                     labels);
             if (one.reserved() >= 0) {
@@ -103,12 +96,15 @@ final class CellMetrics {
         }
         for (final CellOverview.TenantUse one : cell.tenants()) {
             samples.add(
-                    "berth_tenant_in_flight", "Slots held", one.inFlight(), "tenant", one.name());
-            samples.add(
-                    "berth_tenant_queued", "Calls that wait", one.queued(), "tenant", one.name());
+                    "berth_tenant_in_flight",
+                    "Concurrency slots in use",
+                    one.inFlight(),
+                    "tenant",
+                    one.name());
+            samples.add("berth_tenant_queued", "Queued calls", one.queued(), "tenant", one.name());
             samples.add(
                     "berth_tenant_concurrency_limit",
-                    "Slots allowed",
+                    "Concurrency limit",
                     one.limit(),
                     "tenant",
                     one.name());
@@ -133,7 +129,7 @@ final class CellMetrics {
                 cores(fleet.cores()));
         samples.add(
                 "berth_fleet_cpu_available_cores",
-                "Cores that other programs leave on the healthy active workers",
+                "Cores not used by other programs on the healthy active workers",
                 cores(fleet.available()));
         samples.add(
                 "berth_fleet_cpu_demand_cores",
@@ -141,7 +137,7 @@ final class CellMetrics {
                 cores(fleet.demand()));
         samples.addEach(
                 "berth_fleet_workers",
-                "Active workers in a condition",
+                "Active workers by condition",
                 "condition",
                 Map.of(
                         "saturated",
@@ -166,7 +162,7 @@ final class CellMetrics {
                 labels);
         samples.add(
                 "berth_fleet_worker_available_cores",
-                "Cores that other programs leave on a worker",
+                "Cores not used by other programs on a worker",
                 cores(cpu.available()),
                 labels);
         samples.add(

@@ -102,7 +102,7 @@ final class CodeKeeper implements AutoCloseable {
                 store.onSnapshot();
             }
         } catch (final IOException | RuntimeException e) {
-            tell("its code can't be looked after: " + Failures.describe(e));
+            tell("maintenance of the code store failed: " + Failures.describe(e));
             return hasFetched;
         }
         return true;
@@ -159,13 +159,13 @@ final class CodeKeeper implements AutoCloseable {
         if (tried.size() > failures.size()) {
             ctx.log()
                     .accept(
-                            "files of code fetched from other nodes: "
+                            "code files fetched from other nodes: "
                                     + (tried.size() - failures.size()));
         }
         MissingCode.record(ctx.configuration().nodeDir(), failures.size());
         return failures.isEmpty()
                 ? ""
-                : "files of code that this node and its backups lack: "
+                : "code files missing from this node and its backups: "
                         + failures.size()
                         + "; "
                         + failures.get(0);

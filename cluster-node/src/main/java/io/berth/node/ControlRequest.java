@@ -51,7 +51,7 @@ final class ControlRequest {
         if (grant != null && !grant.mayDoEverything() && !suffices.test(grant)) {
             throw new ControlException(
                     ControlException.REFUSED,
-                    "this needs " + key + ": name its file with --key or BERTH_KEY");
+                    "this needs " + key + ": pass its file with --key or BERTH_KEY");
         }
     }
 

@@ -160,7 +160,7 @@ final class ControlServer implements AutoCloseable {
                         new ControlRequest(exchange, gate.admit(exchange, access.known()));
                 if (isEarly) {
                     throw new ControlException(
-                            ControlException.BUSY, "it has not caught up with its cell yet");
+                            ControlException.BUSY, "it has not caught up with the cluster yet");
                 }
                 if (routes.containsKey(path)) {
                     routes.get(path).serve(request);
@@ -234,7 +234,7 @@ final class ControlServer implements AutoCloseable {
     private void overview(final HttpExchange exchange) throws IOException {
         final CellOverview overview = service == null ? null : service.overview();
         if (overview == null) {
-            throw new IOException("its service had no time");
+            throw new IOException("its state machine is too busy to respond");
         }
         final byte[] json = ControlJson.write(overview);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -260,7 +260,7 @@ final class ControlServer implements AutoCloseable {
     /** A node that has not joined its cell may not know yet who is kept out. */
     private void begin(final String what, final HttpExchange exchange) throws IOException {
         if (!isSettled()) {
-            throw new IOException("it neither leads nor follows");
+            throw new IOException("it is neither leader nor follower");
         }
         log.accept(exchange.getRemoteAddress().getAddress().getHostAddress() + " asks for " + what);
     }

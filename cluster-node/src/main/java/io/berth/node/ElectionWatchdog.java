@@ -49,13 +49,13 @@ final class ElectionWatchdog implements AutoCloseable {
                         nowNs, status.electionState(), status.commitPosition(), status.entries())) {
                     ctx.log()
                             .accept(
-                                    "the election stands still in "
+                                    "the election is stalled in "
                                             + watch.state()
                                             + " at position "
                                             + status.commitPosition()
                                             + " for more than "
                                             + TimeUnit.NANOSECONDS.toSeconds(watch.limitNs())
-                                            + " s: this node ends, to be started again");
+                                            + " s: this node exits and must be restarted");
                     ctx.terminationHook().run();
                     return;
                 }

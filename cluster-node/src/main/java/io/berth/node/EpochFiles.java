@@ -69,9 +69,10 @@ public final class EpochFiles {
                 return epoch;
             }
         } catch (final NumberFormatException notANumber) {
-            throw new IOException(file + " holds no cell epoch: '" + text + "'", notANumber);
+            throw new IOException(
+                    file + " holds no valid cluster epoch: '" + text + "'", notANumber);
         }
-        throw new IOException(file + " holds no cell epoch: '" + text + "'");
+        throw new IOException(file + " holds no valid cluster epoch: '" + text + "'");
     }
 
     private static void write(final Path file, final int epoch) throws IOException {

@@ -69,7 +69,8 @@ final class EpochRaiser implements AutoCloseable {
                     if (node.counter(ServiceCounters.Kind.CELL_EPOCH) > epoch && crashed.delete()) {
                         ctx.log()
                                 .accept(
-                                        "the last calls were lost in a crash, so this node has raised the cell epoch");
+                                        "the last calls were lost in a crash, so this node has raised the cluster"
+                                                + " epoch");
                     }
                 }
             }

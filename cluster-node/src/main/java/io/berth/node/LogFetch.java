@@ -223,7 +223,10 @@ final class LogFetch implements AutoCloseable {
             if (!source.archiveEndpoint().equals(leaderArchive)) {
                 forgetLeader();
                 leaderArchive = source.archiveEndpoint();
-                log.accept("fetches snapshot and log from node " + source.id() + ", the leader");
+                log.accept(
+                        "fetching the snapshot and Raft log from node "
+                                + source.id()
+                                + ", the leader");
             }
             final long nowNs = System.nanoTime();
             firstAnswerNs = answers == 0 ? nowNs : firstAnswerNs;

@@ -74,7 +74,7 @@ final class LogGatherer {
         final CompletableFuture<InputStream> answer =
                 isDead(contact)
                         ? CompletableFuture.failedFuture(
-                                new IOException("the cell has declared it dead"))
+                                new IOException("the cluster has declared it dead"))
                         : WorkerControlClient.ask(contact, LogQuery.PATH, question, LIMIT);
         answer.whenComplete((any, problem) -> arrived.add(() -> read(contact, answer)));
     }

@@ -31,7 +31,7 @@ record MemberEndpoints(
                     throw ProcessProperties.bad(
                             KEY,
                             text,
-                            "each member id once, " + members.get(i).id + " is twice there");
+                            "each member id once, " + members.get(i).id + " appears twice");
                 }
             }
         }

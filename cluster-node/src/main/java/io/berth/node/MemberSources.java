@@ -110,12 +110,14 @@ final class MemberSources implements SourceFilter {
         lookUp();
         final String what =
                 source.getHostAddress()
-                        + " sends to ports that are for nodes; if a node sends from there, add it to "
+                        + " sends to node-only ports; if that address belongs to a node, add it to "
                         + AccessSettings.SOURCES;
         final String line =
                 drops()
-                        ? "drops what " + what
-                        : "warning: " + what + " before keys are required, or it is dropped then";
+                        ? "dropping packets: " + what
+                        : "warning: "
+                                + what
+                                + " before keys are required, or its packets will be dropped";
         if (!members.contains(source) && told.size() < MOST_TOLD && told.add(line)) {
             log.accept(line);
         }

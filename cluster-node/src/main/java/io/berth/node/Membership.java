@@ -53,7 +53,7 @@ public final class Membership {
     static void requireCount(final NodeConfiguration configuration, final int count) {
         if (configuration.members().size() != count) {
             throw NodeStartException.badConfiguration(
-                    ("%s lists %s node(s), but the cluster has %s. Put the former list back, or"
+                    ("%s lists %s node(s), but the cluster has %s. Restore the previous list, or"
                                     + " change the number of nodes with 'berth cluster resize'")
                             .formatted(MemberEndpoints.KEY, configuration.members().size(), count));
         }

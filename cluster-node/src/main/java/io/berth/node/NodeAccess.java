@@ -74,7 +74,8 @@ public final class NodeAccess {
             try {
                 identity = Identity.loadOrMake(nodeDir.resolve(KEY_FILE));
             } catch (final IllegalArgumentException problem) {
-                log.accept(problem.getMessage() + "; this node uses another until it ends");
+                log.accept(
+                        problem.getMessage() + "; this node uses a temporary key until it exits");
                 identity = Identity.generate();
             }
         }

@@ -199,8 +199,8 @@ public record NodeConfiguration(
                     key
                             + "="
                             + properties.text(key)
-                            + " would end sessions of idle clients, who say once a second that they"
-                            + " are there; 3s counts");
+                            + " would close the sessions of idle clients, which send a keep-alive once a"
+                            + " second; using 3s");
             return SHORTEST_SESSION_TIMEOUT_NS;
         }
         return timeoutNs;

@@ -85,7 +85,7 @@ public final class NodeLauncher {
             Thread.currentThread().interrupt();
         }
         if (!inTime) {
-            log(err, "close took longer than " + CLOSE_TIMEOUT_MS + " ms, ending by force");
+            log(err, "close took longer than " + CLOSE_TIMEOUT_MS + " ms, forcing exit");
         }
         Runtime.getRuntime().halt(inTime ? EXIT_OK : EXIT_UNEXPECTED);
     }
@@ -226,7 +226,7 @@ public final class NodeLauncher {
     }
 
     private void endByForce() {
-        log(err, "close hangs, ending by force");
+        log(err, "close hangs, forcing exit");
         Runtime.getRuntime().halt(EXIT_UNEXPECTED);
     }
 

@@ -65,7 +65,8 @@ public final class NodeLocks implements AutoCloseable {
 
     static DriverDirectory takeDriverDirectory(final Path directory) {
         try {
-            return DriverDirectory.take("berth.aeron.dir", directory, "another node that runs");
+            return DriverDirectory.take(
+                    "berth.aeron.dir", directory, "another node that is running");
         } catch (final IllegalStateException e) {
             throw NodeStartException.badEnvironment(e.getMessage());
         }
@@ -78,7 +79,7 @@ public final class NodeLocks implements AutoCloseable {
             }
         } catch (final IOException e) {
             throw NodeStartException.badEnvironment(
-                    key + "=" + directory + " can't be made: " + reason(e));
+                    key + "=" + directory + " can't be created: " + reason(e));
         }
     }
 
@@ -101,7 +102,7 @@ public final class NodeLocks implements AutoCloseable {
 
     private static NodeStartException inUse(final String key, final Path directory) {
         return NodeStartException.badEnvironment(
-                key + "=" + directory + " is in use by another node that runs");
+                key + "=" + directory + " is in use by another node that is running");
     }
 
     static String reason(final IOException e) {

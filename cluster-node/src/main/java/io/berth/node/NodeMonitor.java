@@ -23,25 +23,25 @@ final class NodeMonitor implements Monitored {
     private static final long LIVE_STILL_NS = TimeUnit.SECONDS.toNanos(60);
     private static final String COUNTERS =
             """
-            berth-entries berth_node_log_entries_total Entries of the log that were applied
+            berth-entries berth_node_log_entries_total Raft log entries applied
             berth-snapshots-taken berth_node_snapshots_total Snapshots taken
-            berth-disk-free berth_node_disk_free_bytes What the node may still write
+            berth-disk-free berth_node_disk_free_bytes Disk space available to the node
             berth-disk-level berth_node_disk_level 0 room, 1 make room, 2 calls are held back
-            berth-internal-errors berth_node_internal_errors_total Faults of the program
-            berth-skipped-entries berth_node_skipped_entries_total Entries left out by an operator
-            berth-undecodable berth_node_undecodable_total Broken messages of peers
+            berth-internal-errors berth_node_internal_errors_total Internal errors
+            berth-skipped-entries berth_node_skipped_entries_total Raft log entries skipped by an operator
+            berth-undecodable berth_node_undecodable_total Malformed messages from clients and workers
             berth-not-allowed berth_node_not_allowed_total Messages that their key did not allow
             berth-keys-missing berth_node_keys_missing_total Placements for whose worker there was no key
-            berth-outbox-waiting berth_node_outbox_waiting Answers that wait for slow peers
-            berth-outbox-dropped berth_node_outbox_dropped_total Answers that slow peers have lost
-            berth-proven-back berth_node_state_went_back Proofs that the state went back
-            berth-cell-held berth_node_cell_held 1 while the cell waits for raise-epoch
-            berth-cell-epoch berth_node_cell_epoch Cell epoch in force
-            berth-feature-level berth_node_feature_level Feature level in force
+            berth-outbox-waiting berth_node_outbox_waiting Responses queued for slow clients and workers
+            berth-outbox-dropped berth_node_outbox_dropped_total Responses dropped for slow clients and workers
+            berth-proven-back berth_node_state_went_back Times that a client or worker showed that state was lost
+            berth-cell-held berth_node_cell_held 1 while the cluster waits for raise-epoch
+            berth-cell-epoch berth_node_cell_epoch Current cluster epoch
+            berth-feature-level berth_node_feature_level Current feature level
             berth-backup-time berth_node_backup_timestamp_seconds Time of the newest backup, 0 without one
-            berth-backup-interval berth_node_backup_interval_seconds Time between backups, 0 where they are off
+            berth-backup-interval berth_node_backup_interval_seconds Time between backups, 0 if they are off
             berth-backup-failures berth_node_backup_failures_total Backups that failed
-            berth-missing-code berth_node_missing_code_files Files of code that the node still has to fetch
+            berth-missing-code berth_node_missing_code_files Code files that the node still has to fetch
             berth-collections berth_node_garbage_collections_total Garbage collections
             """;
 
@@ -72,7 +72,7 @@ final class NodeMonitor implements Monitored {
     public String whyNotLive() {
         final ServiceWindow window = service;
         return window != null && window.stillNs() > LIVE_STILL_NS
-                ? "the service stands still"
+                ? "the state machine is stalled"
                 : null;
     }
 
@@ -82,7 +82,7 @@ final class NodeMonitor implements Monitored {
         if (window == null) {
             final String damage = NodeRepair.reason(configuration.nodeDir());
             return damage == null
-                    ? "it starts, fetches the log or ends"
+                    ? "it is starting, fetching the Raft log or stopping"
                     : damage + "; the node waits for a copy from the others";
         }
         final String ofLog =
@@ -97,13 +97,15 @@ final class NodeMonitor implements Monitored {
 
     static String whyNotReady(final NodeStatus status, final long position, final long stillNs) {
         if (!status.isSettled()) {
-            return "it neither leads nor follows (election state " + status.electionState() + ")";
+            return "it is neither leader nor follower (election state "
+                    + status.electionState()
+                    + ")";
         }
         if (position < 0 || stillNs > READY_STILL_NS) {
-            return "its service does not apply the log";
+            return "its state machine is not applying the Raft log";
         }
         final long lag = status.commitPosition() - position;
-        return lag > MOST_LAG_BYTES ? "it lags by " + lag + " bytes of the log" : null;
+        return lag > MOST_LAG_BYTES ? "it lags by " + lag + " bytes of the Raft log" : null;
     }
 
     /**
@@ -118,12 +120,10 @@ final class NodeMonitor implements Monitored {
     public void collect(final Samples samples) {
         samples.add(
                 "berth_node_ready",
-                "1 where the node leads, or follows without lag",
+                "1 if the node is the leader, or a follower without lag",
                 whyNotReady() == null ? 1 : 0);
         samples.add(
-                "berth_node_members",
-                "Nodes that the cell should have",
-                configuration.members().size());
+                "berth_node_members", "Configured number of nodes", configuration.members().size());
         collectIntegrity(samples);
         final CellOverview cell = overview();
         if (service == null) {
@@ -138,7 +138,7 @@ final class NodeMonitor implements Monitored {
             }
         }
         CounterMetrics.add(samples, COUNTERS, counters);
-        samples.add("berth_node_leader", "1 where the node leads", status.isLeader() ? 1 : 0);
+        samples.add("berth_node_leader", "1 if the node is the leader", status.isLeader() ? 1 : 0);
         samples.add("berth_node_term", "Leadership term", status.leadershipTermId());
         samples.add(
                 "berth_node_elections_total",
@@ -146,7 +146,7 @@ final class NodeMonitor implements Monitored {
                 status.elections());
         samples.add(
                 "berth_node_commit_position_bytes",
-                "Up to where its log is committed",
+                "Commit position of the Raft log",
                 status.commitPosition());
         if (cell != null) {
             CellMetrics.addCounts(samples, cell);
@@ -171,11 +171,12 @@ final class NodeMonitor implements Monitored {
         if (integrity != null) {
             samples.add(
                     "berth_node_synced_position_bytes",
-                    "Up to where its log is on its disk",
+                    "Position up to which the Raft log is synced to disk",
                     integrity.syncedPosition());
             samples.add(
                     "berth_node_scrub_timestamp_seconds",
-                    "When the last scrub found log and snapshots whole, 0 before the first",
+                    "When the last scrub found the Raft log and snapshots intact, 0 before the"
+                            + " first",
                     integrity.lastScrubS());
         }
     }

@@ -126,7 +126,7 @@ final class NodeRejoin implements AutoCloseable {
         try {
             final Path fetching = nodeDir.resolve(FETCHING);
             if (Files.exists(fetching)) {
-                log.accept("a fetch of the log was cut off: it begins anew");
+                log.accept("fetching the Raft log was interrupted: starting again");
                 DurableFiles.delete(recordingLog(nodeDir.resolve("cluster")));
                 IoUtil.delete(nodeDir.resolve("archive").toFile(), false);
             }
@@ -189,7 +189,7 @@ final class NodeRejoin implements AutoCloseable {
                                     + member.id()
                                     + " begins at "
                                     + start
-                                    + ": it is fetched anew");
+                                    + ": fetching the log again");
                     return true;
                 }
             }
@@ -259,8 +259,8 @@ final class NodeRejoin implements AutoCloseable {
             report(
                     "this node has no data and waits for nodes "
                             + silent
-                            + ", who may have the cell's log: start them; a new cell begins once"
-                            + " all its nodes run");
+                            + ", which may have the Raft log: start them; a new cluster starts once all"
+                            + " its nodes are running");
         }
         return step;
     }
@@ -356,7 +356,8 @@ final class NodeRejoin implements AutoCloseable {
 
     private void fetch() throws IOException {
         log.accept(
-                "this node has no data, and the cell has a log: it takes no part until it has it");
+                "this node has no data, but the cluster has a Raft log: the node joins after"
+                        + " fetching it");
         final Path fetching = configuration.nodeDir().resolve(FETCHING);
         if (wasEmpty) {
             DurableFiles.write(fetching, new byte[0]);
@@ -381,7 +382,10 @@ final class NodeRejoin implements AutoCloseable {
             if (fetch.isComplete()) {
                 final long position = fetch.position();
                 fetch.moveTo(recordingLog(configuration.nodeDir().resolve("cluster")));
-                log.accept("has fetched all up to position " + position + ": it joins the cell");
+                log.accept(
+                        "has fetched everything up to position "
+                                + position
+                                + ": joining the cluster");
             }
         }
     }

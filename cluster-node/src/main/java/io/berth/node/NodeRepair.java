@@ -28,8 +28,8 @@ public final class NodeRepair {
 
     /** What an operator does when no leader can be elected. */
     public static final String WITHOUT_MAJORITY =
-            "if a majority of the nodes has lost its data, stop all nodes and run 'berth cluster restore'"
-                    + " with a backup of a sound node, or else the newest backup";
+            "if a majority of the nodes has lost its data, stop all nodes and run 'berth"
+                    + " cluster restore' with a backup of a healthy node, or else the newest backup";
 
     private static final String UNKNOWN_REASON = "its data is damaged";
 
@@ -77,7 +77,7 @@ public final class NodeRepair {
             log.accept(
                     "ALARM: "
                             + reason
-                            + ", and the node cannot note it: "
+                            + ", and the node cannot record that: "
                             + DiskFaults.describe(failure));
         }
         restart.run();

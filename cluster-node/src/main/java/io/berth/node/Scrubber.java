@@ -95,7 +95,8 @@ final class Scrubber implements AutoCloseable {
         }
         // The alarm comes first, so that two damaged nodes do not count on each other.
         repair.alarm(
-                finding, "the node repairs itself as soon as the other nodes are a sound majority");
+                finding,
+                "the node repairs itself as soon as the other nodes form a healthy majority");
         if (canSpareThisNode.getAsBoolean()) {
             repair.request(finding);
         }

@@ -26,8 +26,9 @@ final class SessionAuthenticator implements Authenticator {
     static final String REPLACED_WARNING =
             "warning: with -D"
                     + AUTHENTICATOR_SUPPLIER_PROP_NAME
-                    + " nobody can prove a key, so nobody gets in while keys are required: start"
-                    + " the nodes without it then; 'berth keys require --undo' works after that";
+                    + " keys cannot be verified, so nobody can connect while keys are required:"
+                    + " restart the nodes without that option; 'berth keys require --undo' works"
+                    + " after that";
 
     private static final byte[] NO_PRINCIPAL = {};
 

@@ -29,12 +29,12 @@ final class StorageNews {
         toldFreeBytes = freeBytes;
         final String free = (freeBytes >> 20) + " MiB free";
         return switch (told) {
-            case AMPLE -> free + ", enough again";
+            case AMPLE -> free + ", which is enough again";
             case SHORT ->
                     isBetter
-                            ? free + ", clients send new calls again; make more room"
-                            : "only " + free + ": make room before it is too little";
-            case LOW -> "only " + free + ", clients hold new calls back: make room";
+                            ? free + ", so clients send new calls again; free more space"
+                            : "only " + free + ": free space before calls are held back";
+            case LOW -> "only " + free + ", so clients hold back new calls: free space";
         };
     }
 }

@@ -38,7 +38,7 @@ final class TenantRoute implements ControlRoute {
         request.requireOwner(tenant);
         final NodeStatus status = NodeOperations.readStatus(configuration.aeronDir());
         if (!status.isLeader()) {
-            throw new ControlException(ControlException.BUSY, "it does not lead");
+            throw new ControlException(ControlException.BUSY, "it is not the leader");
         }
         request.answer(ControlJson.write(inTurn(tenant, status.leadershipTermId())));
     }

@@ -147,7 +147,7 @@ public final class WorkerControlClient {
                         .orElseThrow(
                                 () ->
                                         new IllegalStateException(
-                                                "what answers at its port is no worker"));
+                                                "the server at its port is not a Berth worker"));
         return HttpRequest.newBuilder(uri)
                 .header(NodeProof.CHALLENGE, challenge)
                 .header(NodeProof.KEY_ID, Long.toString(contact.key().keyId()))

@@ -36,8 +36,8 @@ class EntrySkipsTest {
         assertEquals(128, skips.take(128).position());
         assertEquals(
                 List.of(
-                        "berth.skip.entry: no entry ends at position 100, nothing was left out there",
-                        "berth.skip.entry: no entry ends at position 110, nothing was left out there"),
+                        "berth.skip.entry: no entry ends at position 100, so nothing was skipped there",
+                        "berth.skip.entry: no entry ends at position 110, so nothing was skipped there"),
                 log);
     }
 

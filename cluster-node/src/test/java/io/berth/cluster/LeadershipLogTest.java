@@ -45,7 +45,7 @@ class LeadershipLogTest {
         assertEquals(
                 List.of(
                         "leads in term 7, which began at 2027-01-15T08:00:00.042Z",
-                        "leads no longer"),
+                        "is no longer the leader"),
                 lines);
     }
 }

@@ -26,7 +26,7 @@ class AttemptRouteTest {
         caughtUp.keep(AccessList.OPEN);
         final AtomicBoolean isSettled = new AtomicBoolean(true);
         // No service runs: a look that is taken up ends with this.
-        final String takenUp = "its service had no time";
+        final String takenUp = "its state machine is too busy to respond";
         try (ControlServer server = new ControlServer(node, line -> {}, null)) {
             server.route(Look.PATH, new AttemptRoute(new ServiceWindow(), isSettled::get));
             server.admitBy(caughtUp);
@@ -34,7 +34,7 @@ class AttemptRouteTest {
 
             isSettled.set(false);
 
-            assertEquals("it neither leads nor follows", refusal(node, 0));
+            assertEquals("it is neither leader nor follower", refusal(node, 0));
             assertEquals(takenUp, refusal(node, 7));
         }
     }

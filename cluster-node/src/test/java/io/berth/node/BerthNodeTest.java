@@ -72,7 +72,7 @@ class BerthNodeTest {
         } finally {
             System.clearProperty(property);
         }
-        assertTrue(log.toString().contains(property + " nobody can prove a key"), log::toString);
+        assertTrue(log.toString().contains(property + " keys cannot be verified"), log::toString);
     }
 
     @Test

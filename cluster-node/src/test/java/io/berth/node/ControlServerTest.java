@@ -165,7 +165,7 @@ class ControlServerTest implements ControlServer.Restarts {
 
         catchUp();
         final String answer = send("POST /overview", "Berth-Key: none");
-        assertTrue(answer.contains("its service had no time"), answer);
+        assertTrue(answer.contains("its state machine is too busy to respond"), answer);
     }
 
     @Test

@@ -93,7 +93,7 @@ class NodeConfigurationTest {
         "berth.cluster.members,'1,a:1,a:2,a:3,a:4,a:x',not host:port",
         "berth.cluster.members,'1,a:1,a:2,a:3,a:4,a:70000',not host:port",
         "berth.cluster.members,'x,a:1,a:2,a:3,a:4,a:5',is not a member id",
-        "berth.cluster.members,'1,a:1,a:2,a:3,a:4,a:5|1,b:1,b:2,b:3,b:4,b:5',is twice there",
+        "berth.cluster.members,'1,a:1,a:2,a:3,a:4,a:5|1,b:1,b:2,b:3,b:4,b:5',appears twice",
         "berth.node.dir,,is missing",
         "berth.keys.operator,operator.key,begins with berth-public-",
         "berth.cluster.sources,10.0.0.0/8,without port or mask",

@@ -40,11 +40,11 @@ class NodeMonitorTest {
     void shouldBeReadyOnlyWhereItFollowsWithoutLag() {
         assertNull(whyNotReady("CLOSED", NodeMonitor.MOST_LAG_BYTES, 1));
         assertEquals(
-                "it lags by 1048577 bytes of the log",
+                "it lags by 1048577 bytes of the Raft log",
                 whyNotReady("CLOSED", NodeMonitor.MOST_LAG_BYTES + 1, 0));
-        assertEquals("its service does not apply the log", whyNotReady("CLOSED", 0, 6));
+        assertEquals("its state machine is not applying the Raft log", whyNotReady("CLOSED", 0, 6));
         assertEquals(
-                "it neither leads nor follows (election state FOLLOWER_CATCHUP)",
+                "it is neither leader nor follower (election state FOLLOWER_CATCHUP)",
                 whyNotReady("FOLLOWER_CATCHUP", 0, 0));
     }
 }

@@ -105,13 +105,13 @@ class NodeRejoinTest {
         final NodeConfiguration configuration = empty(cell, emptied);
         final long committed = status(leader).commitPosition();
 
-        NodeRejoin.run(configuration, log::add, () -> hasLogged("fetches snapshot"));
+        NodeRejoin.run(configuration, log::add, () -> hasLogged("fetching the snapshot"));
         assertFalse(NodeRejoin.hasData(configuration.nodeDir()));
         log.clear();
         final CompletableFuture<Void> rejoin =
                 CompletableFuture.runAsync(
                         () -> NodeRejoin.run(configuration, log::add, () -> false));
-        TestCell.await(LIMIT_S, log::toString, () -> {}, () -> hasLogged("fetches snapshot"));
+        TestCell.await(LIMIT_S, log::toString, () -> {}, () -> hasLogged("fetching the snapshot"));
         nodes[leader].close();
         nodes[leader] = launch(cell.configuration(leader));
         rejoin.get(LIMIT_S, TimeUnit.SECONDS);
@@ -162,7 +162,7 @@ class NodeRejoinTest {
 
         NodeRejoin.run(configuration, log::add, () -> false);
 
-        assertTrue(hasLogged("is fetched anew"));
+        assertTrue(hasLogged("fetching the log again"));
         assertFalse(Files.exists(configuration.nodeDir().resolve("outdated")));
         awaitFollowing(configuration, committed);
     }

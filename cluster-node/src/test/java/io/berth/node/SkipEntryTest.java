@@ -121,7 +121,9 @@ class SkipEntryTest {
             client.queryStatusUntilAnswered();
             takeSnapshot(aeronDir, client);
         }
-        assertTrue(log.stream().anyMatch(line -> line.contains("was left out")), log.toString());
+        assertTrue(
+                log.stream().anyMatch(line -> line.contains("was skipped because")),
+                log.toString());
 
         log.clear();
         try (BerthNode node = launch(cell, heart, failed.skip().toString(), () -> {});

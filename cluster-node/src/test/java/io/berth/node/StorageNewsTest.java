@@ -15,14 +15,14 @@ class StorageNewsTest {
     void shouldTellEachThingOnceOnTheWayDownAndBack() {
         assertEquals(
                 List.of(
-                        "only 1023 MiB free: make room before it is too little",
-                        "only 500 MiB free: make room before it is too little",
-                        "only 250 MiB free: make room before it is too little",
-                        "only 125 MiB free: make room before it is too little",
-                        "only 63 MiB free, clients hold new calls back: make room",
-                        "only 31 MiB free, clients hold new calls back: make room",
-                        "128 MiB free, clients send new calls again; make more room",
-                        "2048 MiB free, enough again"),
+                        "only 1023 MiB free: free space before calls are held back",
+                        "only 500 MiB free: free space before calls are held back",
+                        "only 250 MiB free: free space before calls are held back",
+                        "only 125 MiB free: free space before calls are held back",
+                        "only 63 MiB free, so clients hold back new calls: free space",
+                        "only 31 MiB free, so clients hold back new calls: free space",
+                        "128 MiB free, so clients send new calls again; free more space",
+                        "2048 MiB free, which is enough again"),
                 told(
                         5000, 1024, 1023, 600, 500, 300, 250, 130, 125, 64, 63, 40, 31, 65, 63, 127,
                         128, 70, 1100, 2047, 2048, 1024));
