@@ -102,7 +102,7 @@ final class HelpPage extends Help {
         final String required =
                 commandSpec().options().stream()
                         .filter(option -> option.required() && option.group() == null)
-                        .map(option -> option.longestName() + " " + option.paramLabel() + " ")
+                        .map(option -> option.names()[0] + " " + option.paramLabel() + " ")
                         .collect(Collectors.joining());
         return abbreviatedSynopsis().replace("[OPTIONS]", required + "[OPTIONS]");
     }

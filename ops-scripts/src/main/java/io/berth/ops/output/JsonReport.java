@@ -86,7 +86,7 @@ public final class JsonReport {
         }
         // The new file takes its place: a device would be gone.
         if (Files.exists(file) && !Files.isRegularFile(file)) {
-            throw new UserError("cannot write " + file + ": it is no regular file");
+            throw new UserError("cannot write " + file + ": it is not a regular file");
         }
         if (directory == null || !Files.isDirectory(directory) || !Files.isWritable(directory)) {
             throw new UserError(

@@ -46,7 +46,7 @@ class JsonReportTest {
     void shouldNotTakeThePlaceOfADevice() {
         final UserError error =
                 assertThrows(UserError.class, () -> JsonReport.checkWritable(Path.of("/dev/null")));
-        assertEquals("cannot write /dev/null: it is no regular file", error.getMessage());
+        assertEquals("cannot write /dev/null: it is not a regular file", error.getMessage());
     }
 
     @Test
