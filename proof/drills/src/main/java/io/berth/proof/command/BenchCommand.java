@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench",
         description = {
-            "Measures what Berth costs on this machine: latency side by side with the floors of the stack.",
+            "Measures Berth's latency on this machine, compared with the layers that it is built on.",
             "Without a subcommand: udp, echo, decision, invoke, booked, and the peers of a build with -Pbenchmarks, each in "
                     + "processes of its own, take short turns, round by round: one operation at a time, constant rates (from "
                     + "the moment an operation was due), and a full window. Whoever has no turn is stopped. Ratios are of the "

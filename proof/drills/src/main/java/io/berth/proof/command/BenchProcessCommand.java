@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "process",
         description = {
-            "Measures cold starts and warm calls of functions in processes, each beside its floor.",
+            "Measures cold starts and warm calls of functions in processes, each compared with a baseline.",
             "Starts one node and one worker, and calls one at a time. Needs python3."
         })
 public final class BenchProcessCommand extends ReportingCommand {

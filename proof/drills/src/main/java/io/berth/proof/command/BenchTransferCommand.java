@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "transfer",
         description = {
-            "Measures payloads of 6 MB: their speed beside a bare Aeron stream, and what they cost small calls.",
+            "Measures payloads of 6 MB: their speed compared with a bare Aeron stream, and their effect on small calls.",
             "One client makes 100 small calls a second, in turns alone and beside four transfers of 10 MB/s each to the same worker."
         })
 public final class BenchTransferCommand extends ReportingCommand {

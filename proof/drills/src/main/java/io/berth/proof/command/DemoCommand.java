@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         description = {
-            "Shows all of it in a minute: real processes, a real cloud's load, a killed leader.",
+            "Replays a real cloud's load on a local cluster and kills the leader, in about a minute.",
             "Starts nodes and workers on this machine, replays a slice of a public trace on them, kills the leader half-way, "
                     + "goes on, starts it again, and says what came of every single invocation. Leaves nothing behind.",
             "Exits with 1 unless nothing is lost, no slot was granted twice, the digests are equal on all nodes, what "

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drill",
         description = {
-            "Makes things fail on a cluster of real processes, and checks every promise about it.",
+            "Injects faults into a cluster of real processes, and checks Berth's guarantees.",
             "Each drill starts a cluster of its own on this machine, has it fail under load, and leaves nothing behind.",
             "docs/failure-modes.md says for each what clients and workers see, for how long, and what an operator does.",
             "Exits with 1 when a promise did not hold; a drill that cannot run here is skipped with its reason."

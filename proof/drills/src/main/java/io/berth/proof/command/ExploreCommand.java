@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "explore",
         description = {
-            "Takes every choice in a small world, to a depth, and checks each state.",
+            "Explores every order of events in a small cluster, to a given depth, and checks each state.",
             "The world is the real state machine and the real client and worker protocols; deliveries, ends, time, "
                     + "cancels and faults are the choices. States that are the same are explored once. What is found is printed "
                     + "with the shortest choices that lead to it, which --path takes again. Ctrl-C ends it with what is "

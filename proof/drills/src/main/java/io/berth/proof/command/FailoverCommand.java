@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "failover",
         description = {
-            "Strikes nodes of a fresh local cluster under load, and measures what clients see of it.",
+            "Kills or pauses nodes of a new local cluster under load, and measures the effect on clients.",
             "Every round waits for a healthy cluster, strikes a node, measures, starts the node again (STOP: lets it go "
                     + "on after --stall) and waits until it has caught up and all nodes have one state. The gap is the longest time "
                     + "without a placement while placements were asked for; the load is open loop, latency counts from the intended "

@@ -25,7 +25,7 @@ public final class HistoryCommand implements ProofCommand {
     @Command(
             name = "check",
             description = {
-                "Decides the promises of the protocol from what clients and workers recorded, and from nothing else.",
+                "Checks the protocol's guarantees, using only what clients and workers recorded.",
                 "DIR holds a file of each process start; all of them are read in the order of their times. Workers record with "
                         + "berth.worker.history.dir, loads with 'berth soak --history DIR', a local cluster with 'berth cluster start "
                         + "--history'. Files of processes that were killed are read up to their last whole record.",

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "simulate-faults",
         description = {
-            "Runs whole cells from seeds, one thread each, with everything going wrong that can.",
+            "Simulates whole clusters from seeds, one thread each, with every kind of fault.",
             "The real state machine and the real client and worker protocols run under a simulated log, network and "
                     + "clock, and a checker sees every entry. A seed that fails is cut down to a short history that --replay "
                     + "runs again. Ctrl-C ends it with the summary so far. What is checked: docs/simulation.md."
