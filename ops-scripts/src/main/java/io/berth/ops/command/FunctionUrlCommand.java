@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         name = "url",
         description = {
             "Prints the HTTP URL of a function, or of NAME:ALIAS, and creates it if there is none.",
-            "A new URL is public unless you give --auth iam. Only the URL goes to standard output."
+            "Without --auth, a new URL is public only on a local cluster. Only the URL goes to standard output."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -61,7 +61,8 @@ final class FunctionUrls {
     /**
      * Creates the URL if there is none, prints it, and reports who can call it.
      *
-     * @param isPublic null keeps the auth type of an existing URL, and makes a new one public.
+     * @param isPublic null keeps the auth type of an existing URL, and makes a new one public only
+     *     on a local cluster, which listens on loopback.
      */
     Map<String, Object> ensure(
             final AdminSession cell,
@@ -73,7 +74,7 @@ final class FunctionUrls {
                 "a function with a URL needs a name of letters, digits, '.', '-' and '_'");
         final StoredUrl url = find(alias);
         if (!url.exists() || isPublic != null && isPublic != url.isPublic()) {
-            url.set(isPublic == null || isPublic);
+            url.set(isPublic == null ? connection.localCluster() != null : isPublic);
             save(cell, "set the URL", url);
         }
         output.out().println(frontEnd + url.path());
