@@ -116,7 +116,7 @@ class NodeRejoinTest {
         nodes[leader] = launch(cell.configuration(leader));
         rejoin.get(LIMIT_S, TimeUnit.SECONDS);
 
-        assertTrue(hasLogged("cut off"));
+        assertTrue(hasLogged("was interrupted"));
         assertTrue(NodeRejoin.hasData(configuration.nodeDir()));
         try (RecordingLog terms =
                 new RecordingLog(configuration.nodeDir().resolve("cluster").toFile(), false)) {

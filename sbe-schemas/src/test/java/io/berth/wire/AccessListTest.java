@@ -64,7 +64,7 @@ class AccessListTest {
     @Test
     void shouldKeepHoldersAndNodesApart() {
         refused("another key", () -> CLOSED.add(Grant.of("ann", key(5), KeyRole.OPERATOR)));
-        refused("one of ann", () -> CLOSED.add(Grant.of("bob", key(1), KeyRole.OPERATOR)));
+        refused("belongs to ann", () -> CLOSED.add(Grant.of("bob", key(1), KeyRole.OPERATOR)));
         refused("nodes", () -> CLOSED.add(Grant.of("n", key(5), KeyRole.NODE)));
         assertEquals(Refusal.UNKNOWN_KEY, CLOSED.enrol(0, key(5)).enrol(0, key(6)).refusal(key(5)));
     }

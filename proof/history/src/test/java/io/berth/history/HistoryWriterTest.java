@@ -105,7 +105,7 @@ class HistoryWriterTest {
         assertEquals(5, writer.dropped());
         writer.close();
         assertEquals(1, said.size(), said::toString);
-        assertTrue(said.get(0).contains("longest length of 4096 bytes"), said::toString);
+        assertTrue(said.get(0).contains("maximum size of 4096 bytes"), said::toString);
         final HistoryReport report =
                 HistoryChecker.check(new HistoryDirectory(dir), CheckerSettings.lenient());
         assertFalse(report.isComplete());

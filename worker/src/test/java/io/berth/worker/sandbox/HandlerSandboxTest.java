@@ -141,7 +141,7 @@ class HandlerSandboxTest implements SandboxListener {
         await(() -> heard.size() == 2);
         host.stopSandbox(1);
         await(() -> log.size() == 2);
-        assertTrue(log.get(0).endsWith("until they end: [forgotten]"), log.get(0));
+        assertTrue(log.get(0).endsWith("until they exit: [forgotten]"), log.get(0));
         assertEquals(
                 "thread forgotten of function greet ended: java.lang.IllegalStateException: was"
                         + " told to end",
