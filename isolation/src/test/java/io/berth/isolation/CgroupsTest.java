@@ -107,7 +107,7 @@ class CgroupsTest {
     @CsvSource({
         "proc/self/status,Uid: 0 0 0 0,is not delegated",
         UNIT + "cgroup.procs,1,is not delegated",
-        UNIT + "cgroup.controllers,cpu pids,lacks the controller",
+        UNIT + "cgroup.controllers,cpu pids,lacks the memory or pids controller",
         "proc/self/cgroup,'',has no cgroups"
     })
     void shouldSayWhyThereIsNone(final String file, final String content, final String why)
