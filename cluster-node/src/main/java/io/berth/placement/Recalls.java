@@ -18,25 +18,26 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerState;
 
 /**
- * Whose booking ends when another call waits for what it holds (rule 47): the oldest whose client
- * keeps at least as many as the other then has; a client that has none gets the oldest of all. One
- * is recalled at a time, and the next when its worker says that the run goes on. The first that
- * ends serves the call, and the other recalls are withdrawn.
+ * Recalls bookings (clients' leases on concurrency slots) when other calls wait for their capacity
+ * (rule 47). It picks the oldest booking whose client would keep at least as many as the waiting
+ * client then has; a client with none gets the oldest of all. If the worker reports that the
+ * booking is mid-run, another is recalled too. The first to end serves the call, and the other
+ * recalls are withdrawn.
  */
 final class Recalls {
-    /** Waiting calls of a function that are looked at in one go. */
+    /** The maximum number of a function's waiting calls that one pass examines. */
     static final int MAX_WAITING = 64;
 
-    /** Bookings that are looked at for one call. */
+    /** The maximum number of bookings examined for one call. */
     static final int MAX_LOOKED_AT = 64;
 
-    /** Bookings that are recalled for one call. */
+    /** The maximum number of bookings recalled for one call. */
     static final int MAX_RECALLED = 16;
 
-    /** Bookings that are recalled in one go. */
+    /** The maximum number of bookings recalled in one pass. */
     private static final int MAX_AT_ONCE = 16;
 
-    /** A booking lasts so long from its first run, or so long for each busy slot. */
+    /** A booking's minimum lifetime from its first run: this, or the next value per busy slot. */
     private static final long TURN_NS = 5_000_000L;
 
     private static final long TURN_OF_ONE_NS = 500_000L;
@@ -52,7 +53,7 @@ final class Recalls {
     private final SandboxTable sandboxes;
     private final WorkerTable workers;
 
-    // The call for which a booking is looked for; -1: it does not wait yet.
+    // The current search: the call that needs a booking. seeker is -1 if it is not queued yet.
     private int client;
     private int function;
     private boolean isBooker;
@@ -69,12 +70,11 @@ final class Recalls {
         this.workers = state.workers;
     }
 
-    // ---- who gives way
+    // ---- choosing a booking to recall
 
     /**
-     * Recalls bookings for calls that wait for the function, where any hold what they lack.
-     *
-     * @return whether all were looked at; if not, the function is to be tried again.
+     * Recalls bookings that hold the capacity for which the function's calls are waiting. Returns
+     * false if the pass reached its limit, so that the function must be tried again.
      */
     boolean lookFor(final int ofFunction) {
         if (open.size() == 0) {
@@ -90,7 +90,7 @@ final class Recalls {
         for (final IndexList queue : state.queues) {
             int waiting = queue.first(ofFunction);
             while (waiting != NONE && looked < MAX_WAITING && recalled < MAX_AT_ONCE) {
-                // Of a client only a call that may not book may recall its own bookings.
+                // A call may recall its own client's bookings only if it cannot use a booking.
                 final boolean mayBook =
                         (invocations.get(waiting, InvocationTable.FLAGS) & MAY_BOOK) != 0;
                 final int seekers =
@@ -105,7 +105,7 @@ final class Recalls {
                 looked++;
                 waiting = queue.next(waiting);
             }
-            // Those who have their shares must not hide a newcomer.
+            // Clients that already have their share must not hide a newcomer at the queue's end.
             if (waiting != NONE
                     && recalled == 0
                     && inVain != Integer.MIN_VALUE
@@ -117,9 +117,7 @@ final class Recalls {
         return recalled < MAX_AT_ONCE;
     }
 
-    /**
-     * @return whether a booking gives way.
-     */
+    /** Recalls one booking for the waiting call. Returns false if none qualifies. */
     private boolean recallFor(final int waiting, final RejectReason limit) {
         seekFor(waiting);
         int booking = find(limit);
@@ -159,8 +157,8 @@ final class Recalls {
     }
 
     /**
-     * @return whether a booking may be recalled for a call that does not wait yet, so that it gets
-     *     below the limit or, without one, gets room.
+     * Whether a recall could serve a call that is not queued yet, by freeing a slot under {@code
+     * limit} or, if the limit is NONE, memory on a worker.
      */
     boolean mayServe(
             final int ofClient, final int ofFunction, final int flags, final RejectReason limit) {
@@ -171,7 +169,7 @@ final class Recalls {
         return (limit == RejectReason.NONE ? findForRoom() : find(limit)) != NONE;
     }
 
-    /** Nothing is recalled for it, or only what ends with a run or is out of reach. */
+    /** Whether the call needs a recall: it has none, or its latest is mid-run or unreachable. */
     private boolean isSearching(final int waiting) {
         int booking = invocations.get(waiting, InvocationTable.RECALL_PEER);
         if (booking == NONE) {
@@ -196,7 +194,7 @@ final class Recalls {
                 invocations.get(call, InvocationTable.FLAGS));
         seeker = call;
         if (invocations.get(call, InvocationTable.RECALL_PEER) != NONE) {
-            // What it is to get by the recalls so far is what it gets by this one.
+            // The share already counts the one slot that the earlier recalls will yield.
             share--;
         }
     }
@@ -222,7 +220,9 @@ final class Recalls {
                 : findIn(open.ofFunction, function, limit);
     }
 
-    /** A booking of any version holds a slot of the reservation. */
+    /**
+     * Finds the oldest recallable booking of any version, as all share the reserved concurrency.
+     */
     private int findInVersions() {
         int oldest = NONE;
         for (int v = functions.baseOf(function); v != NONE; v = functions.nextVersion(v)) {
@@ -271,7 +271,7 @@ final class Recalls {
         if (isOf(booking, client, function)) {
             return !isBooker;
         }
-        // One that goes for this very call is the one that is looked for.
+        // Do not count a booking already recalled for this call: only one of them will end.
         final int going = seeker != NONE && open.isAnotherToGo(seeker, booking) ? 1 : 0;
         return share == 0 || open.share(booking) + going > share + 1;
     }
@@ -281,7 +281,9 @@ final class Recalls {
                 && invocations.get(booking, InvocationTable.FUNCTION) == ofFunction;
     }
 
-    /** The oldest on the worker that has most room otherwise, of some looked at. */
+    /**
+     * Samples some workers and returns the oldest recallable booking on the one with most memory.
+     */
     private int findForRoom() {
         final int size = state.candidates.size();
         final int memoryMb = functions.get(function, FunctionTable.MEMORY_MB);
@@ -312,7 +314,7 @@ final class Recalls {
         int oldest = NONE;
         int sandbox = state.workerSandboxes.first(worker);
         for (int i = 0; i < MAX_SANDBOXES && sandbox != NONE; i++) {
-            // One booking less leaves a shared sandbox where it is.
+            // Recalling one booking of a shared sandbox would not free its memory.
             final int slot = sandboxes.isShared(sandbox) ? NONE : state.slots.first(sandbox);
             final int booking = slot == NONE ? NONE : state.slots.holder(slot);
             if (booking != NONE
@@ -341,7 +343,7 @@ final class Recalls {
 
     // ---- recalls
 
-    /** The worker can't be told now: for the call another booking is looked for. */
+    /** The sandbox's worker is unreachable, so calls that await its recalls must search again. */
     void outOfReach(final int sandbox) {
         for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
             final int waiting = servedBy(slot);
@@ -369,9 +371,7 @@ final class Recalls {
                 booking, turnNs(invocations.get(booking, InvocationTable.SANDBOX)));
     }
 
-    /**
-     * @return how long a booking on the sandbox lasts at least, from its first run.
-     */
+    /** Returns the minimum lifetime of a booking on this sandbox, counted from its first run. */
     long turnNs(final int sandbox) {
         if (sandbox == NONE) {
             return TURN_NS;
@@ -384,7 +384,7 @@ final class Recalls {
         return shareNs < TURN_NS ? TURN_NS : shareNs;
     }
 
-    /** Its worker says that the booking ends with the run that goes on: the next is recalled. */
+    /** The worker reports that the recalled booking is mid-run, so another one is recalled too. */
     void runs(final int booking) {
         if (invocations.get(booking, InvocationTable.RECALL) == RECALLED) {
             invocations.set(booking, InvocationTable.RECALL, RUNS);
@@ -393,11 +393,11 @@ final class Recalls {
         }
     }
 
-    /** The call waits no more, or has got what it was waiting for. */
+    /** Withdraws the recalls for a call that has been served or is no longer waiting. */
     void withdraw(final int waiting) {
         int booking = invocations.get(waiting, InvocationTable.RECALL_PEER);
         if (booking != NONE) {
-            // Others may have counted on it.
+            // Other waiting calls may have relied on these recalls.
             core.scheduler.mark(invocations.get(waiting, InvocationTable.FUNCTION));
         }
         while (booking != NONE) {
@@ -408,7 +408,7 @@ final class Recalls {
                             != WorkerState.DEAD.value()) {
                 core.invocations.command(booking, WorkerCommands.KEEP);
                 core.bookings.goesOn(booking);
-                // Other calls of its function and its tenant could not recall it meanwhile.
+                // Other calls of its function and tenant may now recall this booking.
                 final int ofBooking = invocations.get(booking, InvocationTable.FUNCTION);
                 core.scheduler.mark(ofBooking);
                 core.scheduler.slotBooked(ofBooking);
@@ -417,7 +417,9 @@ final class Recalls {
         }
     }
 
-    /** The recall of the booking is over, with it or without. */
+    /**
+     * Removes the booking from the call's list of recalls, whether or not the booking has ended.
+     */
     private void unlink(final int booking, final int waiting) {
         final int next = invocations.get(booking, InvocationTable.NEXT_RECALL);
         int before = invocations.get(waiting, InvocationTable.RECALL_PEER);
@@ -441,7 +443,7 @@ final class Recalls {
         }
     }
 
-    /** The booking is about to be ended for good, or is over. */
+    /** Removes a booking that is being revoked, or has ended, from the open bookings. */
     void close(final int booking) {
         if (open.isOpen(booking)) {
             if (invocations.get(booking, InvocationTable.RECALL) == 0
@@ -453,7 +455,7 @@ final class Recalls {
         }
     }
 
-    /** The booking is over. */
+    /** Drops an ended booking and its recall, and reschedules the call that waited for it. */
     void forget(final int booking) {
         if (invocations.get(booking, InvocationTable.RECALL) != 0) {
             final int waiting = invocations.get(booking, InvocationTable.RECALL_PEER);
@@ -463,12 +465,9 @@ final class Recalls {
         close(booking);
     }
 
-    // ---- what has come free
+    // ---- serving calls from freed slots
 
-    /**
-     * @return the call for which the holder of the slot is recalled, to be served when it has
-     *     ended; -1: none.
-     */
+    /** Returns the call for which this slot's booking was recalled, or -1 if there is none. */
     int servedBy(final int slot) {
         final int holder = state.slots.holder(slot);
         return holder != NONE && invocations.get(holder, InvocationTable.RECALL) != 0
@@ -476,7 +475,7 @@ final class Recalls {
                 : NONE;
     }
 
-    /** The slot for which a booking was recalled is free: the call comes before all others. */
+    /** Gives a slot that a recall has freed to the call that asked for it, ahead of all others. */
     void serve(final int waiting, final int sandbox) {
         if (waiting == NONE || invocations.get(waiting, InvocationTable.STATE) != QUEUED) {
             return;
@@ -493,10 +492,7 @@ final class Recalls {
         }
     }
 
-    /**
-     * Counts waiting calls that are about to get a slot of their function by a recall, at most so
-     * many.
-     */
+    /** Counts the waiting calls that a recall is about to serve, up to {@code most}. */
     long expected(final int ofFunction, final long most) {
         if (!open.areRecalled()) {
             return 0;
@@ -520,11 +516,11 @@ final class Recalls {
         return expected;
     }
 
-    // ---- for good
+    // ---- revoking bookings
 
     /**
-     * Ends bookings of a function that is deleted, switched off, is to have none or has a new
-     * version, and the oldest while its limit is exceeded.
+     * Revokes the bookings of a function that is deleted, disabled, redeployed or no longer allows
+     * bookings. If the function exceeds its limit, revokes the oldest until it no longer does.
      */
     void endUnwanted(final int ofFunction) {
         final boolean isOff =
@@ -548,17 +544,14 @@ final class Recalls {
         }
     }
 
-    /**
-     * What the tenant has not reserved may be less than before: any of its functions may hold too
-     * much.
-     */
+    /** Rechecks all functions if the tenant's unreserved concurrency has shrunk below its usage. */
     void poolChanged(final int tenant) {
         if (!open.ofTenant.isEmpty(tenant) && core.limits.isPoolExceeded(tenant)) {
             core.cellPolicy.sweep();
         }
     }
 
-    /** Ends the bookings on a sandbox that must not serve any more. */
+    /** Revokes the bookings on a sandbox that must not serve any more calls. */
     void endOn(final int sandbox) {
         for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
             final int booking = state.slots.holder(slot);

@@ -1,11 +1,8 @@
 package io.berth.client.protocol;
 
-/**
- * A lower bound of the next time at which something is due, so that a quiet poll costs one
- * comparison.
- */
+/** The earliest time at which any timer may be due, so that an idle poll costs one comparison. */
 final class Alarm {
-    /** No time at all. */
+    /** The time of a timer that is not set. */
     static final long NEVER = Long.MAX_VALUE;
 
     private long earliestNs = NEVER;
@@ -28,9 +25,7 @@ final class Alarm {
         earliestNs = NEVER;
     }
 
-    /**
-     * @return the sum, {@link #NEVER} where it would be beyond all time.
-     */
+    /** Returns {@code nowNs + durationNs}, or {@link #NEVER} if the sum overflows. */
     static long after(final long nowNs, final long durationNs) {
         final long sum = nowNs + durationNs;
         return ((nowNs ^ sum) & (durationNs ^ sum)) < 0 ? NEVER : sum;

@@ -4,26 +4,29 @@ import io.berth.client.protocol.BookingPool.Line;
 import io.berth.client.protocol.RequestSlot.Phase;
 
 /**
- * Which call runs under which booking (rules 44 and 45), and what becomes of requests and bookings
- * that no call needs. Nothing here waits for the balancer: booked calls go on without a leader.
+ * Assigns calls to bookings, which are leases on concurrency slots (rules 44 and 45), and releases
+ * requests and bookings that no call needs. It never waits for the cluster, so booked calls
+ * continue while there is no leader.
  */
 final class BookedRuns {
-    /** A request without a call, or a booking that was never used, is kept for so long, in ns. */
+    /** How long to keep a request that has no call, or a booking that was never used. */
     static final long UNUSED_NS = 1_000_000_000L;
 
-    /** At a limit such a request is kept for so long after the last booking came, in ns. */
+    /** How long after the last booking arrived to keep such a request if it waits at a limit. */
     static final long AT_LIMIT_NS = 50_000_000L;
 
     /**
-     * The same for a request without mayWait at feature level 3. It counts against the limits and
-     * causes a start, so it should not outlast its burst for long.
+     * How long to keep an unused request without mayWait at feature level 3. It counts against the
+     * limits and starts a sandbox, so it should not outlast its burst for long.
      */
     static final long COVER_NS = 100_000_000L;
 
-    /** A call without a request slot is overtaken by calls that are at most so much younger. */
+    /**
+     * Booked calls may overtake a call that waits for a request slot if at most this much newer.
+     */
     static final long OVERTAKEN_NS = 5_000_000L;
 
-    /** A worker that hears a leader has ended a booking that is idle for so long, in ns. */
+    /** A worker in contact with the leader ends an idle booking within this time. */
     private static final long OVERDUE_NS = 1_500_000_000L;
 
     private final ClientCore core;
@@ -34,11 +37,7 @@ final class BookedRuns {
         this.sender = sender;
     }
 
-    /**
-     * A call comes in, and the id of its function is known.
-     *
-     * @return whether it has gone to a worker.
-     */
+    /** Runs a new call under an idle booking of its function. Returns false if there is none. */
     boolean begin(final long nowNs, final Call call) {
         final Line line = core.bookings.lineOf(nowNs, call);
         if (line == null) {
@@ -48,7 +47,7 @@ final class BookedRuns {
         return begin(nowNs, line, call);
     }
 
-    /** The call waits for a run, of whichever kind comes first. */
+    /** Runs the call under an idle booking, or queues it for a booking or its own placement. */
     void queue(final long nowNs, final Call call) {
         final Line line = core.bookings.lineOf(nowNs, call);
         if (line != null && call.state == Call.State.RESOLVING) {
@@ -72,18 +71,18 @@ final class BookedRuns {
         return true;
     }
 
-    /** The run has ended; its call is told after this. */
+    /** Reuses or releases a booking whose run has finished. The caller is notified afterwards. */
     void onResult(final long nowNs, final RequestSlot slot) {
         if (slot.loggedEnd != null || slot.call.cancelRequested) {
-            sender.free(slot, true); // the booking ends with this run, or has ended
+            sender.free(slot, true); // the booking ends with this run, or has already ended
         } else if (keepsAnotherWaiting(nowNs, slot.line)) {
-            sender.free(slot, false); // the next request in its slot ends it (rule 12)
+            sender.free(slot, false); // the slot's next request ends the booking (rule 12)
         } else {
             next(nowNs, slot);
         }
     }
 
-    /** Bookings that are never idle have all request slots, and an older call needs one. */
+    /** Whether busy bookings occupy every request slot while an older call is waiting for one. */
     private boolean keepsAnotherWaiting(final long nowNs, final Line line) {
         final Call other = core.calls.first();
         if (other == null || core.slots.hasFree() || !core.session.isReady()) {
@@ -94,7 +93,7 @@ final class BookedRuns {
                 > OVERTAKEN_NS;
     }
 
-    /** The balancer has queued the request: its payload is not too long for a booking. */
+    /** The cluster has queued the request, which proves that it accepts this payload length. */
     void onWaiting(final long nowNs, final RequestSlot slot, final boolean isAtLimit) {
         final Call call = slot.call;
         slot.isAtLimit = isAtLimit;
@@ -107,7 +106,7 @@ final class BookedRuns {
         }
     }
 
-    /** The balancer answers, yet the worker has not ended an idle booking: it may be dead. */
+    /** Cancels an idle booking that its worker should have ended by now: the worker may be dead. */
     void onStillPlaced(final long nowNs, final RequestSlot slot) {
         if (slot.phase() == Phase.BOOKED && nowNs - slot.idleSinceNs >= OVERDUE_NS) {
             sender.cancelOpen(nowNs, slot);
@@ -118,7 +117,7 @@ final class BookedRuns {
         return slot.isAtLimit ? nowNs + AT_LIMIT_NS : nextCheckNs(nowNs, slot);
     }
 
-    /** Requests that cover held calls are checked together, as each alarm looks at all slots. */
+    /** Aligns the checks of requests that cover held calls, because each alarm scans all slots. */
     private static long nextCheckNs(final long nowNs, final RequestSlot slot) {
         return isCounted(slot)
                 ? nowNs + 2 * COVER_NS - Math.floorMod(nowNs, COVER_NS)
@@ -129,7 +128,7 @@ final class BookedRuns {
         return slot.holdsCalls && slot.isAsking && !slot.cover.mayWait;
     }
 
-    /** Nothing runs under the booking: the call that waits first does, or else it is idle. */
+    /** Gives a free booking to the first waiting call, or marks it idle if no call waits. */
     void next(final long nowNs, final RequestSlot slot) {
         final Call call = slot.line.next(nowNs);
         if (call != null) {
@@ -141,7 +140,7 @@ final class BookedRuns {
         slot.payloadLeft = false;
         slot.runsSent = 0;
         slot.runAtNs = Alarm.NEVER;
-        // Its worker ends one that was used, and says so; of another it has never heard.
+        // A worker ends a used booking itself, but does not know of an unused one.
         slot.leaveToAny(slot.placement.sequence == 0 ? nowNs + UNUSED_NS : Alarm.NEVER);
         core.alarm.at(slot.call.deadlineAtNs);
         slot.line.addIdle(nowNs, slot);
@@ -162,7 +161,7 @@ final class BookedRuns {
         slot.enter(Phase.PLACED);
         slot.payloadLeft = false;
         slot.runsSent = 0;
-        slot.logAtNs = Alarm.NEVER; // the log has nothing to say of a run that its worker answers
+        slot.logAtNs = Alarm.NEVER; // while the worker responds, there is no need to ask the leader
         call.slot = slot;
         call.outcome.attempts++;
         call.outcome.onPlaced(nowNs, slot);
@@ -173,8 +172,8 @@ final class BookedRuns {
     }
 
     /**
-     * The call of an open request runs under another's booking. What its own brings is for
-     * whichever call waits first.
+     * Detaches a call from its open request because the call will run under another booking. If the
+     * request returns a booking, the first waiting call gets it.
      */
     private void leaveRequest(final long nowNs, final RequestSlot slot) {
         final Call call = slot.call;
@@ -190,10 +189,11 @@ final class BookedRuns {
     }
 
     /**
-     * The run never began, nor will it, and the booking is over (rule 49): its call goes first once
-     * more.
+     * Puts a call back at the head of the queue because its booking ended before the run started
+     * (rule 49).
      *
-     * @param isPlacedAgain whether the log still has the request, as nothing has run under it.
+     * @param isPlacedAgain whether the cluster will place the request again, because nothing ran
+     *     under it.
      */
     void onNeverBegun(final long nowNs, final RequestSlot slot, final boolean isPlacedAgain) {
         final Call call = slot.call;
@@ -224,8 +224,8 @@ final class BookedRuns {
     }
 
     /**
-     * @return whether the call waits here from now on, as a request is open whose placement is for
-     *     whichever call waits first.
+     * Holds the call in the client if the open requests will return enough bookings for all waiting
+     * calls. Returns whether the call is now held.
      */
     boolean hold(final long nowNs, final Call call) {
         if (call.line == null
@@ -242,7 +242,7 @@ final class BookedRuns {
         return true;
     }
 
-    /** The call waits here: has the request on which it relies gone without a word? */
+    /** Queues a held call for its own request if the open requests no longer cover it. */
     void pollHeld(final long nowNs, final Call call) {
         if (call.line.coverOf(call).isCovered(nowNs)) {
             core.alarm.at(nowNs + UNUSED_NS);
@@ -252,10 +252,8 @@ final class BookedRuns {
     }
 
     /**
-     * Bookings have taken the request slots: the one that was idle for the longest time makes room.
-     * The next request in its slot ends it (rule 12).
-     *
-     * @return whether there is room.
+     * Frees a request slot by giving up the booking that has been idle longest. The slot's next
+     * request ends that booking (rule 12). Returns false if no booking is idle.
      */
     boolean giveBack() {
         if (core.bookings.idle() == 0) {
@@ -273,10 +271,12 @@ final class BookedRuns {
         return true;
     }
 
-    /** No call has used the request, or the booking that it brought, for a while. */
+    /**
+     * Cancels a request or booking that no call has used for a while, unless it is still needed.
+     */
     void onUnused(final long nowNs, final RequestSlot slot) {
         if (slot.isAsking && slot.isAtLimit && slot.line.bookedNs > nowNs - AT_LIMIT_NS) {
-            slot.call.deadlineAtNs = slot.line.bookedNs + AT_LIMIT_NS; // recalls are under way
+            slot.call.deadlineAtNs = slot.line.bookedNs + AT_LIMIT_NS; // recalls are pending
             core.alarm.at(slot.call.deadlineAtNs);
         } else if (slot.isAsking
                 && slot.cover.isOfUse(

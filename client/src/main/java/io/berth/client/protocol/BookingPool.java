@@ -4,19 +4,19 @@ import io.berth.wire.CpuLoad;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Bookings by function, last used first, and the calls that wait for one, by priority, then first
- * come. It stays empty where the settings want no bookings.
+ * Tracks each function's idle bookings (most recently used first) and the calls that wait for one
+ * (by priority, then in order of arrival). It stays empty if bookings are disabled.
  */
 final class BookingPool {
-    /** A function that is called again so soon is worth a booking, in ns. */
+    /** A function that is called twice within this time is worth a booking. */
     private static final long SOON_NS = 100_000_000L;
 
     private static final int PRIORITIES = 3;
 
-    /** Idle bookings that are compared by the load of their workers. */
+    /** The maximum number of idle bookings whose workers' loads are compared for one call. */
     private static final int MAX_COMPARED = 16;
 
-    /** Workers whose load is remembered; beyond that, the record starts again. */
+    /** The maximum number of workers whose load is tracked; the map is cleared when it is full. */
     private static final int MAX_WORKERS = 16_384;
 
     private final boolean isOn;
@@ -31,10 +31,9 @@ final class BookingPool {
     }
 
     /**
-     * A function is booked for one zone at a time. The balancer recalls no booking for a request of
-     * the same client that may book, so those of one zone would starve the calls of another.
-     *
-     * @return the line of the call's function; null: the call runs under no booking.
+     * Returns the booking queue of the call's function, or null if the call must run without a
+     * booking. A function is booked for one zone at a time: the cluster does not recall a client's
+     * booking for a booking request of the same client, so one zone would starve the others.
      */
     Line lineOf(final long nowNs, final Call call) {
         if (!isOn || !call.request.mayBook()) {
@@ -48,14 +47,14 @@ final class BookingPool {
             return null;
         }
         if (known == null && lines.size() >= mostFunctions) {
-            lines.clear(); // what is under way keeps its line, and ends with it
+            lines.clear(); // open calls and bookings keep their own reference to their line
         }
         final Line line = new Line(call.request.zone());
         lines.put(call.functionId, line);
         return line;
     }
 
-    /** The record of a worker's load, which all bookings on that worker share. */
+    /** Returns the load record that all bookings on this worker share. */
     WorkerLoad loadOf(final long workerId) {
         WorkerLoad load = loads.get(workerId);
         if (load == null) {
@@ -68,24 +67,24 @@ final class BookingPool {
         return load;
     }
 
-    /** The cell takes no longer payloads than this, whatever it took before. */
+    /**
+     * Applies the cluster's payload limit, which may be lower than a length it accepted earlier.
+     */
     void limitPayloads(final long length) {
         for (final Line line : lines.values()) {
             line.longestPayload = (int) Math.min(line.longestPayload, length);
         }
     }
 
-    /**
-     * @return bookings of all functions under which nothing runs.
-     */
+    /** Returns the number of idle bookings of all functions. */
     int idle() {
         return idle;
     }
 
     /**
-     * One function, of calls that prefer the same zone: its idle bookings, and its calls that have
-     * no placement. For each of these a request is open that may bring a booking, its own or a
-     * spare one. Where it is full a single request asks for all of them.
+     * The idle bookings and the unplaced calls of one function in one preferred zone. Each waiting
+     * call is covered by an open request that may return a booking. When the function has no free
+     * capacity, a single request covers all of them.
      */
     final class Line {
         private final int zone;
@@ -98,7 +97,7 @@ final class BookingPool {
         /** Millicores that one call needs, as last reported. */
         int cpuShare;
 
-        /** When it last got a booking. */
+        /** When this function last received a booking. */
         long bookedNs = Long.MIN_VALUE;
 
         private RequestSlot lastUsed;
@@ -121,13 +120,13 @@ final class BookingPool {
 
         // ---- calls
 
-        /** The function is called, whichever way the call will run. */
+        /** Records a call, booked or not, to detect functions that are called often. */
         void called(final long nowNs) {
             isHot = calledNs != Alarm.NEVER && nowNs - calledNs <= SOON_NS;
             calledNs = nowNs;
         }
 
-        /** The call waits behind those that came before it. */
+        /** Appends the call to the queue of its priority. */
         void add(final Call call) {
             final int priority = call.request.priority();
             final Call before = last[priority];
@@ -141,7 +140,7 @@ final class BookingPool {
             enter(call);
         }
 
-        /** The call had its turn, did not begin, and waits once more. */
+        /** Returns a call whose run never started to the head of the queue. */
         void addFirst(final Call call) {
             final int priority = call.request.priority();
             final Call after = first[priority];
@@ -160,20 +159,20 @@ final class BookingPool {
             coverOf(call).waitingChanged(1);
         }
 
-        /** The balancer has placed or queued a request for a payload of this length. */
+        /** Records that the cluster has placed or queued a request with this payload length. */
         void onAccepted(final int payloadLength) {
             longestPayload = Math.max(longestPayload, payloadLength);
         }
 
         /**
-         * @return whether the call may run under a booking; the balancer refuses payloads that are
-         *     too long, so it is asked for each that is longer than those before.
+         * Whether the call may run under a booking. Only the cluster knows the payload limit, so a
+         * payload longer than any accepted so far needs its own request.
          */
         boolean isForBooking(final Call call) {
             return call.request.payloadLength() <= longestPayload;
         }
 
-        /** The call has a placement, or does not wait any more. */
+        /** Removes a call that has been placed or is no longer waiting. */
         void remove(final Call call) {
             final int priority = call.request.priority();
             if (call.ahead == null) {
@@ -195,7 +194,7 @@ final class BookingPool {
             }
         }
 
-        /** The call is about to change its state. */
+        /** Updates the queue and its counts before the call changes state. */
         void onMove(final Call call, final Call.State to) {
             switch (to) {
                 case FREE, RESOLVING, BACKOFF -> remove(call);
@@ -204,9 +203,7 @@ final class BookingPool {
             }
         }
 
-        /**
-         * @return the call that is to run next, null: none waits that may still begin.
-         */
+        /** Returns the next waiting call that can still start, or null if there is none. */
         Call next(final long nowNs) {
             for (final Call head : first) {
                 for (Call call = head; call != null; call = call.behind) {
@@ -218,11 +215,12 @@ final class BookingPool {
             return null;
         }
 
-        // ---- requests that may bring a booking
+        // ---- requests that may return a booking
 
         /**
-         * @return whether a request should ask for a booking: the function is called often. One
-         *     that can't use an idle booking does not, so that the balancer may recall that.
+         * Whether a new request should ask for a booking, which pays off for frequent calls. A call
+         * that cannot use an idle booking does not ask, so that the cluster may recall that
+         * booking.
          */
         boolean wantsBooking() {
             return isHot && lastUsed == null;
@@ -232,7 +230,7 @@ final class BookingPool {
             return call.request.mayWait() ? patient : impatient;
         }
 
-        /** The request in the slot, made for this call, may bring a booking. */
+        /** Counts the slot's request as one that may return a booking. */
         void startAsking(final RequestSlot slot, final Call call) {
             slot.line = this;
             slot.isAsking = true;
@@ -241,9 +239,8 @@ final class BookingPool {
         }
 
         /**
-         * The request has a placement, or is over.
-         *
-         * @return a call that relied on it, and is to have a request of its own; null: none.
+         * Stops counting a request that was placed or has finished. Returns a held call that now
+         * needs its own request, or null.
          */
         Call stopAsking(final RequestSlot slot) {
             if (!slot.isAsking) {
@@ -253,9 +250,7 @@ final class BookingPool {
             return slot.cover.requestClosed() ? firstHeld(slot.cover) : null;
         }
 
-        /**
-         * @return the call of this kind that waits first without a request; null: none.
-         */
+        /** Returns the first held call that this cover counts, or null if there is none. */
         Call firstHeld(final RequestCover cover) {
             if (!cover.hasHeld()) {
                 return null;

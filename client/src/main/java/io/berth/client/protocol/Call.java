@@ -1,8 +1,6 @@
 package io.berth.client.protocol;
 
-/**
- * One call of the user, over all the requests made for it. A record of {@link CallTable}, reused.
- */
+/** The state of one call across all its requests. {@link CallTable} reuses the instances. */
 final class Call {
     enum State {
         FREE,
@@ -12,7 +10,7 @@ final class Call {
         QUEUED,
         /** Waits for the time of its retry. */
         BACKOFF,
-        /** Waits without a request, as one is open that may bring a booking for it. */
+        /** Waits without its own request, because an open request may return a booking. */
         HELD,
         /** Has an open request, or runs under a booking. */
         IN_SLOT
@@ -26,20 +24,20 @@ final class Call {
     Call next;
     RequestSlot slot;
 
-    /** Where it waits for a booking; null: it does not. */
+    /** The queue in which this call waits for a booking, or null. */
     BookingPool.Line line;
 
-    /** Its neighbours in that line. */
+    /** This call's neighbours in that queue. */
     Call ahead;
 
     Call behind;
 
-    /** As the caller asked for it. */
+    /** A copy of the caller's request. */
     final InvokeRequest request = new InvokeRequest();
 
     Object attachment;
 
-    /** Resolved from the name in the request, or the id in it. */
+    /** The function id, resolved from the request's name or copied from the request. */
     long functionId;
 
     long deadlineAtNs;
@@ -48,13 +46,13 @@ final class Call {
     boolean resolvedAgain;
     boolean cancelRequested;
 
-    /** Its caller has the beginning of a result, which another run would not continue. */
+    /** The caller has received part of a streamed result, so the call must not run again. */
     boolean hasStreamed;
 
-    /** Why it is not known whether an earlier request of this call ran; null: it is known. */
+    /** Why an earlier request of this call may have run, or null if none can have. */
     EndReason earlierUnknown;
 
-    /** What the caller is told at the end, as far as it is known. */
+    /** The outcome so far, which the caller receives when the call finishes. */
     CallOutcome outcome = new CallOutcome();
 
     Call(final int index) {

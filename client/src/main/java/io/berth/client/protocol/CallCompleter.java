@@ -3,14 +3,14 @@ package io.berth.client.protocol;
 import io.berth.schemas.payload.ResultDecoder;
 
 /**
- * Tells the caller how a call ended, exactly once, after its record is free; and decides whether it
- * is retried first.
+ * Decides whether to retry a call, and otherwise reports its outcome to the caller exactly once,
+ * after freeing the call's record.
  */
 final class CallCompleter {
     private final ClientCore core;
     private final RetryBudget budget;
 
-    /** That of the last call that ended; null: its caller is being told. */
+    /** An outcome object to reuse, or null while a callback is using it. */
     private CallOutcome spare = new CallOutcome();
 
     CallCompleter(final ClientCore core) {
@@ -26,10 +26,7 @@ final class CallCompleter {
         end(nowNs, call, end, reason, 0, null);
     }
 
-    /**
-     * @param retryAfterNs earliest sensible retry by the caller, 0: none known.
-     * @param result of its run, null: none is known.
-     */
+    /** Finishes the call. {@code retryAfterNs} is 0 and {@code result} is null if not known. */
     void end(
             final long nowNs,
             final Call call,
@@ -40,20 +37,20 @@ final class CallCompleter {
         final CallOutcome outcome = call.outcome;
         fill(nowNs, call, end, reason);
         if (end == ClientEnd.NOT_RUN && call.earlierUnknown != null) {
-            // Certain of the last request only: an earlier one may have run.
+            // Only the last request is known not to have run; an earlier one may have.
             outcome.end = ClientEnd.UNKNOWN;
             outcome.reason = call.earlierUnknown;
         }
         outcome.retryAfterNs = retryAfterNs;
         outcome.takeResult(result);
-        // A callback may start another call, which takes the record, and may end at once.
+        // Swap the outcome out: a callback may start a call that reuses this record at once.
         call.outcome = spare == null ? new CallOutcome() : spare;
         spare = null;
         core.calls.release(call);
         tell(outcome);
     }
 
-    /** The end of a call for which there was no record. */
+    /** Rejects a call for which the call table had no free record. */
     void endUntracked(
             final long nowNs,
             final InvokeRequest request,
@@ -91,10 +88,7 @@ final class CallCompleter {
         }
     }
 
-    /**
-     * Puts the call aside for another request, where attempts, budget and deadline allow it (rule
-     * 13).
-     */
+    /** Schedules a retry if the attempt limit, retry budget and deadline allow it (rule 13). */
     boolean retry(final long nowNs, final Call call, final long retryAfterNs) {
         final long base = backoffNs(call.outcome.attempts);
         final long delay = retryAfterNs + core.jitter.upTo(Math.max(base, retryAfterNs / 2));

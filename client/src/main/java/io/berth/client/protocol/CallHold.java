@@ -4,8 +4,9 @@ import io.berth.schemas.protocol.HoldCallsDecoder;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
- * The leader's word to hold new calls back, as a refusal would be an entry of its log. When its
- * time is over one call is tried; an answer without another such word ends it.
+ * Holds back new calls at the leader's request, because even rejecting them would add entries to
+ * its Raft log. When the hold expires, one call probes the leader; a response without a new hold
+ * lifts it.
  */
 final class CallHold {
     private final Rejection word = new Rejection();
@@ -29,14 +30,12 @@ final class CallHold {
         trying = false;
     }
 
-    /** What calls are told that cannot wait for so long; its reason is NONE: nothing is held. */
+    /** The rejection for calls that cannot wait out the hold. Its reason is NONE without a hold. */
     Rejection word() {
         return word;
     }
 
-    /**
-     * @return from when on the next call may begin, {@link Long#MIN_VALUE}: at once.
-     */
+    /** Returns the earliest start of the next call, or {@link Long#MIN_VALUE} without a hold. */
     long fromNs() {
         return word.reason == EndReason.NONE ? Long.MIN_VALUE : untilNs;
     }

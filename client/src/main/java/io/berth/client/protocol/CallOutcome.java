@@ -6,8 +6,8 @@ import io.berth.wire.ResultAttributes;
 import org.agrona.DirectBuffer;
 
 /**
- * The end of one call, given to {@link ClientOutput#callEnded}. Reused: valid during the callback
- * only. Times are on the clock of {@code nowNs}.
+ * The outcome of one call, passed to {@link ClientOutput#callEnded}. The object is reused, so it is
+ * valid only during the callback. Times use the clock of {@code nowNs}.
  */
 public final class CallOutcome {
     private static final byte[] EMPTY = new byte[0];
@@ -28,12 +28,12 @@ public final class CallOutcome {
     long workerId;
     PlacementKind kind = PlacementKind.NONE;
 
-    /** Of its last request; cleared once one is taken into the log. */
+    /** The last request's rejection; cleared when the cluster accepts a later request. */
     final Rejection rejection = new Rejection();
 
     int attempts;
 
-    /** Workers that were lost while they may have run it. */
+    /** The number of workers that were lost while they may have been running this call. */
     int workersLost;
 
     boolean repeatedAfterLoss;
@@ -46,13 +46,13 @@ public final class CallOutcome {
     int resultLength;
     ResultAttributes attributes = ResultAttributes.NONE;
 
-    /** All of an array of its own that stands for the body of the Result; null: none does. */
+    /** A result reassembled from chunks, which replaces the Result message's body; or null. */
     DirectBuffer whole;
 
-    /** Time of {@link #placedNs()} where there was no placement. */
+    /** The value of {@link #placedNs()} for a call that was never placed. */
     public static final long NEVER = Long.MIN_VALUE;
 
-    /** For a call for which nothing was asked yet. */
+    /** Resets this outcome for a new call. */
     void begin(final long intendedStartNs) {
         startedNs = intendedStartNs;
         attempts = 0;
@@ -72,7 +72,7 @@ public final class CallOutcome {
         kind = PlacementKind.NONE;
     }
 
-    /** The call has the placement in the slot, for one run or as a booking. */
+    /** Records the slot's placement, which is for a single run or is a booking. */
     void onPlaced(final long nowNs, final RequestSlot slot) {
         final Placement placement = slot.placement;
         clientId = placement.clientId;
@@ -87,9 +87,7 @@ public final class CallOutcome {
         }
     }
 
-    /**
-     * @param message null: there is no result.
-     */
+    /** Takes the result from the message, or clears it if the message is null. */
     void takeResult(final ResultDecoder message) {
         final boolean isKnown = message != null;
         durationNs = isKnown ? message.durationNs() : 0;
@@ -103,16 +101,12 @@ public final class CallOutcome {
         }
     }
 
-    /**
-     * @return as returned by {@link ClientProtocol#invoke}.
-     */
+    /** Returns the id that {@link ClientProtocol#invoke} returned. */
     public long callId() {
         return callId;
     }
 
-    /**
-     * @return what the caller gave with the call.
-     */
+    /** Returns the object that the caller attached to the call. */
     public Object attachment() {
         return attachment;
     }
@@ -125,37 +119,27 @@ public final class CallOutcome {
         return reason;
     }
 
-    /**
-     * @return earliest sensible retry by the caller, 0: none known or no retry helps.
-     */
+    /** Returns how long to wait before a retry, or 0 if unknown or if a retry would not help. */
     public long retryAfterNs() {
         return retryAfterNs;
     }
 
-    /**
-     * @return client id of the last request made for this call, 0: none was made.
-     */
+    /** Returns the client id of the call's last request, or 0 if no request was sent. */
     public long clientId() {
         return clientId;
     }
 
-    /**
-     * @return request slot of the last request made for this call, -1: none was made.
-     */
+    /** Returns the request slot of the call's last request, or -1 if no request was sent. */
     public int requestSlot() {
         return requestSlot;
     }
 
-    /**
-     * @return sequence of the last request made for this call, 0: none was made.
-     */
+    /** Returns the sequence number of the call's last request, or 0 if no request was sent. */
     public long sequence() {
         return sequence;
     }
 
-    /**
-     * @return number of the run under the booking of that request, 0: it was not under a booking.
-     */
+    /** Returns the run's number within its booking, or 0 if the call was not booked. */
     public long run() {
         return run;
     }
@@ -164,58 +148,45 @@ public final class CallOutcome {
         return functionId;
     }
 
-    /** The published version that its name led to; 0: the function itself. */
+    /** Returns the published version that the name resolved to, or 0 for the function itself. */
     public int version() {
         return version;
     }
 
-    /**
-     * @return invocation of the last placement or wait, 0: none known.
-     */
+    /** Returns the id of the invocation that was last placed or queued, or 0 if unknown. */
     public long invocationId() {
         return invocationId;
     }
 
-    /**
-     * @return token of the last placement, 0: none.
-     */
+    /** Returns the token of the last placement, or 0 if there was none. */
     public long token() {
         return token;
     }
 
-    /**
-     * @return worker of the last placement, 0: none.
-     */
+    /** Returns the worker of the last placement, or 0 if there was none. */
     public long workerId() {
         return workerId;
     }
 
-    /**
-     * @return how the last placement was made.
-     */
+    /** Returns the kind of the last placement, such as warm or cold. */
     public PlacementKind kind() {
         return kind;
     }
 
     /**
-     * @return the last rejection of the call: with {@link ClientEnd#NOT_RUN} for its reason, that
-     *     of the call; with DEADLINE where a retry was still due, why it was.
+     * Returns the call's last rejection. It explains a {@link ClientEnd#NOT_RUN} outcome, or why a
+     * retry was pending when the deadline passed.
      */
     public Rejection rejection() {
         return rejection;
     }
 
-    /**
-     * @return requests made, 0: none left this client.
-     */
+    /** Returns the number of requests sent for this call, which may be 0. */
     public int attempts() {
         return attempts;
     }
 
-    /**
-     * @return the end in one line, as people read it.
-     * @param function {@code tenant/function} of the call.
-     */
+    /** Describes the outcome in one line. {@code function} is {@code tenant/function}. */
     public String text(final String function) {
         final String text = EndText.of(end, reason, function, rejection);
         if (!repeatedAfterLoss) {
@@ -227,16 +198,12 @@ public final class CallOutcome {
                 + (workersLost > 1 ? "; the next worker was lost, too" : "");
     }
 
-    /**
-     * @return the intended start of the call.
-     */
+    /** Returns the call's intended start time. */
     public long startedNs() {
         return startedNs;
     }
 
-    /**
-     * @return when the first placement of the call arrived, {@link #NEVER}: none.
-     */
+    /** Returns when the call's first placement arrived, or {@link #NEVER}. */
     public long placedNs() {
         return placedNs;
     }
@@ -245,16 +212,12 @@ public final class CallOutcome {
         return endedNs;
     }
 
-    /**
-     * @return run time by the worker's word, 0: not known.
-     */
+    /** Returns the run time that the worker reported, or 0 if unknown. */
     public long durationNs() {
         return durationNs;
     }
 
-    /**
-     * @return holds the result or the text of the function error; null where there is none.
-     */
+    /** Returns the buffer with the result or the function's error text, or null. */
     public DirectBuffer result() {
         return result;
     }
@@ -267,7 +230,7 @@ public final class CallOutcome {
         return resultLength;
     }
 
-    /** The result to keep, empty where there is none. A large one is not copied. */
+    /** Returns the result as an array that the caller may keep. Large results are not copied. */
     public byte[] resultBytes() {
         if (resultLength == 0) {
             return EMPTY;
@@ -280,7 +243,7 @@ public final class CallOutcome {
         return copy;
     }
 
-    /** Of the result, if the call had attributes or wanted a stream. */
+    /** Returns the result's attributes, sent only if the call had attributes or wanted a stream. */
     public ResultAttributes attributes() {
         return attributes;
     }

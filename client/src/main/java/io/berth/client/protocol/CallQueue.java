@@ -1,9 +1,6 @@
 package io.berth.client.protocol;
 
-/**
- * What becomes of calls apart from their requests: waiting, deadlines, and the loss of the client
- * id.
- */
+/** Starts waiting calls, enforces their deadlines, and handles the loss of the client id. */
 final class CallQueue {
 
     private final ClientCore core;
@@ -57,7 +54,7 @@ final class CallQueue {
         return started;
     }
 
-    /** The call would wait for the leader in vain. */
+    /** Rejects a call whose deadline is earlier than the end of the leader's hold. */
     void endHeld(final long nowNs, final Call call) {
         final Rejection word = hold.word();
         call.outcome.rejection.copyFrom(word);
@@ -72,7 +69,7 @@ final class CallQueue {
         }
     }
 
-    /** The call ends by the client's own decision: certain where no payload may be running. */
+    /** Finishes a call locally: as NOT_RUN if no payload was sent, otherwise as UNKNOWN. */
     void endHere(final long nowNs, final Call call, final EndReason reason) {
         final RequestSlot slot = call.state == Call.State.IN_SLOT ? call.slot : null;
         final boolean mayRun = slot != null && slot.payloadLeft;
@@ -86,7 +83,7 @@ final class CallQueue {
         completer.end(nowNs, call, mayRun ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN, reason);
     }
 
-    /** Why a call ends at its deadline: a payload that has left may run, whoever answers. */
+    /** The reason for a missed deadline. Once the payload is sent, the leader is not to blame. */
     private EndReason lateReason(final long nowNs, final Call call) {
         if (call.cancelRequested) {
             return EndReason.CANCELLED;
@@ -116,8 +113,8 @@ final class CallQueue {
         }
         core.session.forgetClientId(nowNs);
         core.session.arm(core.alarm);
-        // The slots go with the id. Nothing starts before the next welcome, whatever a callback
-        // does. What ends now must not take its callers' next calls to the bookings of the old id.
+        // Free the old id's idle bookings first, so that calls started from the callbacks below
+        // cannot use them. No request is sent before the next welcome.
         for (int i = 0; i < core.slots.granted(); i++) {
             if (core.slots.at(i).phase() == RequestSlot.Phase.BOOKED) {
                 sender.free(core.slots.at(i), false);
@@ -187,7 +184,7 @@ final class CallQueue {
                         } else if (call.state == Call.State.HELD) {
                             booked.pollHeld(nowNs, call);
                         }
-                        // In the queue only the deadline is left to wait for.
+                        // Except during a backoff, the only timer left is the deadline.
                         core.alarm.at(
                                 call.state == Call.State.BACKOFF ? call.readyNs : call.beginByNs);
                     }

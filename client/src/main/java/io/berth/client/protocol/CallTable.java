@@ -1,6 +1,6 @@
 package io.berth.client.protocol;
 
-/** All open calls: a slab of records, and the queue of those that wait for a request slot. */
+/** A pool of call records, and the queue of calls that wait for a request slot. */
 final class CallTable {
     private static final int INDEX_BITS = 21;
 
@@ -17,9 +17,7 @@ final class CallTable {
         free = new int[capacity];
     }
 
-    /**
-     * @return a record, or null where all are taken.
-     */
+    /** Returns a free record, or null if all are in use. */
     Call acquire() {
         final Call call;
         if (freeCount > 0) {
@@ -36,7 +34,7 @@ final class CallTable {
         return call;
     }
 
-    /** The call is over: unlinks and frees its record. */
+    /** Unlinks a finished call and frees its record. */
     void release(final Call call) {
         move(call, Call.State.FREE);
         call.slot = null;
@@ -45,7 +43,7 @@ final class CallTable {
         free[freeCount++] = call.index;
     }
 
-    /** Changes the state and keeps queue and counts in step. */
+    /** Changes the call's state and updates the queue and the counts to match. */
     void move(final Call call, final Call.State to) {
         if (call.state == Call.State.QUEUED) {
             unlink(call);
@@ -65,31 +63,23 @@ final class CallTable {
         }
     }
 
-    /**
-     * @return the open call with this id, or null.
-     */
+    /** Returns the open call with this id, or null. */
     Call find(final long callId) {
         final int index = (int) (callId & ((1L << INDEX_BITS) - 1));
         return index < used && callId > 0 && calls[index].callId == callId ? calls[index] : null;
     }
 
-    /**
-     * @return the call that waits longest for a slot, or null.
-     */
+    /** Returns the call that has waited longest for a request slot, or null. */
     Call first() {
         return head;
     }
 
-    /**
-     * @return calls that wait locally for anything.
-     */
+    /** Returns the number of calls that wait in this client, for any reason. */
     int waiting() {
         return waiting;
     }
 
-    /**
-     * @return records ever used; {@link #at} goes below it.
-     */
+    /** Returns the number of records allocated so far: the exclusive bound for {@link #at}. */
     int used() {
         return used;
     }

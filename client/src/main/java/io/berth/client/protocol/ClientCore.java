@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** What all parts of the protocol share. */
+/** The state that all parts of the client protocol share. */
 final class ClientCore {
     private static final int BUFFER_LENGTH = 2048;
 
@@ -22,7 +22,7 @@ final class ClientCore {
     final Uploads uploads;
     final Downloads downloads;
 
-    /** Each message to the balancer is made here, and sent before the next one. */
+    /** The encoding buffer for messages to the cluster; send each before encoding the next. */
     final MutableDirectBuffer buffer = new ExpandableArrayBuffer(BUFFER_LENGTH);
 
     final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -48,7 +48,7 @@ final class ClientCore {
                         alarm.earliestNs(), Math.min(uploads.nextWakeNs(), downloads.nextWakeNs()));
     }
 
-    /** The balancer has named the invocation under which the call waits or runs. */
+    /** Records the invocation id that the cluster assigned to the call, and reports a new one. */
     void named(final Call call, final long invocationId) {
         if (call.outcome.invocationId != invocationId) {
             call.outcome.invocationId = invocationId;
@@ -57,12 +57,12 @@ final class ClientCore {
         }
     }
 
-    /** Sends the message in the buffer, which the balancer answers. @return whether it left. */
+    /** Sends the buffered message and expects a response. Returns false if it was not sent. */
     boolean ask(final int encodedLength) {
         return send(encodedLength, true);
     }
 
-    /** Sends the message in the buffer. @return whether it left. */
+    /** Sends the buffered message, which has no response. Returns false if it was not sent. */
     boolean tell(final int encodedLength) {
         return send(encodedLength, false);
     }

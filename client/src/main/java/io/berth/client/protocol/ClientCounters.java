@@ -1,8 +1,8 @@
 package io.berth.client.protocol;
 
 /**
- * What {@link ClientProtocol} has met so far. Written by its thread only; a reader on another one
- * sees recent values.
+ * Event counters of {@link ClientProtocol}. Only its thread writes them; other threads may read
+ * slightly stale values.
  */
 public final class ClientCounters {
     long calls;
@@ -27,9 +27,7 @@ public final class ClientCounters {
         return ended;
     }
 
-    /**
-     * @return messages of a leader that was superseded.
-     */
+    /** Returns the number of messages dropped because they came from a previous leader. */
     public long lowerTermDropped() {
         return lowerTermDropped;
     }
@@ -54,37 +52,27 @@ public final class ClientCounters {
         return retries;
     }
 
-    /**
-     * @return placements given back because nobody wanted them any more.
-     */
+    /** Returns the number of placements released because no call needed them any more. */
     public long releases() {
         return releases;
     }
 
-    /**
-     * @return payloads that a worker refused.
-     */
+    /** Returns the number of payloads that workers refused. */
     public long refusals() {
         return refusals;
     }
 
-    /**
-     * @return placements that replaced an older one of the same request.
-     */
+    /** Returns the number of placements that replaced an older one for the same request. */
     public long newerPlacements() {
         return newerPlacements;
     }
 
-    /**
-     * @return times that the balancer no longer knew the client id.
-     */
+    /** Returns how often the cluster no longer knew this client's id. */
     public long clientIdsLost() {
         return clientIdsLost;
     }
 
-    /**
-     * @return messages that fitted no open request, or not its phase.
-     */
+    /** Returns the number of messages that matched no open request, or not its current phase. */
     public long ignored() {
         return ignored;
     }

@@ -1,14 +1,13 @@
 package io.berth.client.protocol;
 
-/**
- * How a call ended for its caller (rule 15); each call ends in exactly one of these ways, exactly
- * once.
- */
+/** Whether a call ran, as reported to its caller exactly once (rule 15). */
 public enum ClientEnd {
-    /** Certain: no payload byte left, or the worker or the balancer said that it never began. */
+    /**
+     * The function did not run: the payload was never sent, or is confirmed not to have started.
+     */
     NOT_RUN,
-    /** The function ran: there is a result, or a function error. */
+    /** The function ran and produced a result or a function error. */
     RAN,
-    /** A payload was sent and there is no word: it may or may not have run. */
+    /** The payload was sent but no outcome arrived, so the function may or may not have run. */
     UNKNOWN
 }

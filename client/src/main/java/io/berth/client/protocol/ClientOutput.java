@@ -3,37 +3,33 @@ package io.berth.client.protocol;
 import org.agrona.DirectBuffer;
 
 /**
- * What {@link ClientProtocol} says to the balancer, to workers and to its caller. A {@code send…}
- * returns whether the message was taken by the transport; on false (back pressure, not connected)
- * not one byte of it has left, and the protocol tries again on a later poll. Implementations must
- * not throw; only {@link #callEnded} may call back into the protocol.
+ * The output of {@link ClientProtocol} to the cluster, to workers and to the caller. Each {@code
+ * send…} method returns whether the transport accepted the message. False (back pressure, or not
+ * connected) means that no byte was sent, and the protocol retries on a later poll. Implementations
+ * must not throw; only {@link #callEnded} may call back into the protocol.
  */
 public interface ClientOutput extends TransferOutput {
     /**
-     * One encoded message to the balancer, on the current session.
+     * Sends one encoded message to the cluster on the current session.
      *
-     * @param message valid during the call, from its start.
-     * @param isQuestion whether the balancer answers it.
+     * @param message starts at offset 0 and is valid only during this call.
+     * @param isQuestion whether the cluster responds to this message.
      */
     boolean sendToBalancer(DirectBuffer message, int length, boolean isQuestion);
 
-    /**
-     * Placement and payload to a worker; {@code attachment} is the caller's, from which the payload
-     * is taken.
-     */
+    /** Sends the placement to its worker, with the payload of the caller's attachment. */
     boolean sendRun(Placement placement, Object attachment);
 
-    /** Tells the worker of the placement that its result has arrived. */
+    /** Acknowledges a result, so that the placement's worker can discard its copy. */
     boolean sendResultAck(Placement placement);
 
     /**
-     * The balancer has named the invocation of the call: by this id operators describe and cancel
-     * it. Once for each of its requests that is taken into the log, and for each booking under
-     * which it is sent.
+     * Reports the call's invocation id, which operators use to describe or cancel it. Called once
+     * for each request that the cluster accepts, and for each booking that the call is sent under.
      */
     default void invocationKnown(
             final long callId, final Object attachment, final long invocationId) {}
 
-    /** Exactly once for each call. */
+    /** Reports the outcome, exactly once for each call. */
     void callEnded(CallOutcome outcome);
 }

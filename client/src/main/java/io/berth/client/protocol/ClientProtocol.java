@@ -23,14 +23,14 @@ import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 /**
- * The client's side of the protocol (rules 4 to 6, 10 to 17, 22, 23): turns calls into requests,
- * payloads and exactly one end each. No I/O, no clock, no thread: what arrives comes in through the
- * {@code on…} methods, what leaves goes to a {@link ClientOutput}, and time is the {@code nowNs} of
- * the caller's monotonic clock, which must not step back. Single threaded. Nothing is allocated for
- * a call once warm, and no message makes it throw.
+ * The client's side of the protocol (rules 4 to 6, 10 to 17, 22, 23). It turns each call into
+ * requests, a payload and exactly one outcome. It has no I/O, clock or thread: input arrives
+ * through the {@code on…} methods, output goes to a {@link ClientOutput}, and the caller passes a
+ * monotonic time as {@code nowNs}. It is single-threaded, allocates nothing per call once warm, and
+ * never throws because of a message.
  */
 public final class ClientProtocol {
-    /** Longest payload of a call in this version, in bytes. */
+    /** The maximum payload length of a call, in bytes. */
     public static final int MAX_PAYLOAD_LENGTH = PayloadLimits.WHOLE;
 
     private static final long HELLO_RETRY_NS = 1_000_000_000L;
@@ -65,10 +65,7 @@ public final class ClientProtocol {
 
     private long malformed;
 
-    /**
-     * @param entropy source of the nonces, and of the seed of the jitter; every random choice comes
-     *     from it.
-     */
+    /** {@code entropy} supplies the nonces and the jitter's seed, so a simulation can fix both. */
     public ClientProtocol(
             final ClientSettings settings, final ClientOutput output, final LongSupplier entropy) {
         core = new ClientCore(settings, output, entropy);
@@ -84,26 +81,23 @@ public final class ClientProtocol {
 
     // ---- calls
 
-    /**
-     * @return a handle for the name, to be used for any number of calls; -1: no room for another
-     *     name.
-     */
+    /** Returns a reusable handle for a function name, or -1 if the name table is full. */
     public int function(final String tenant, final String name) {
         return core.functions.handle(tenant, name);
     }
 
-    /** Where {@link #function} has no room: takes the handle of a name without an open call. */
+    /** Like {@link #function} for a full table: reuses the handle of a name with no open call. */
     public int replaceFunction(final String tenant, final String name) {
         return core.functions.replace(tenant, name, core.calls);
     }
 
     /**
-     * Starts a call. It ends exactly once through {@link ClientOutput#callEnded}, which may be
-     * before this returns.
+     * Starts a call. Its outcome is reported exactly once through {@link ClientOutput#callEnded},
+     * possibly before this method returns.
      *
-     * @param attachment comes back with {@link ClientOutput#sendRun} and with the end; the payload
-     *     is found by it.
-     * @return id of the call, for {@link #cancel}.
+     * @param attachment identifies the payload; it is passed to {@link ClientOutput#sendRun} and
+     *     returned with the outcome.
+     * @return the call's id, for {@link #cancel}.
      */
     public long invoke(final long nowNs, final InvokeRequest request, final Object attachment) {
         core.counters.calls++;
@@ -154,9 +148,9 @@ public final class ClientProtocol {
     }
 
     /**
-     * Ends a call early. At once as NOT_RUN where no payload has left; else the worker's word is
-     * awaited within the deadline, as the run may be over or can't be stopped. An id of an ended
-     * call is ignored.
+     * Cancels a call. If its payload has not been sent, it finishes immediately as NOT_RUN.
+     * Otherwise the client waits for the worker until the deadline, because the run may have
+     * finished or be unstoppable. The id of a finished call is ignored.
      */
     public void cancel(final long nowNs, final long callId) {
         final Call call = core.calls.find(callId);
@@ -177,10 +171,8 @@ public final class ClientProtocol {
     }
 
     /**
-     * Does what is due: resends, resyncs, retries, deadlines, and what the transport did not take
-     * before.
-     *
-     * @return a measure of work done, 0: nothing was due.
+     * Performs due resends, resyncs, retries and deadlines, and sends what the transport refused
+     * earlier. Returns the amount of work done, or 0 if nothing was due.
      */
     public int poll(final long nowNs) {
         if (core.session.state == ClientSession.State.CLOSED) {
@@ -211,10 +203,7 @@ public final class ClientProtocol {
         return work + queue.startQueued(nowNs);
     }
 
-    /**
-     * @return when {@link #poll} has something to do at the latest, {@link Long#MAX_VALUE}: nothing
-     *     is pending.
-     */
+    /** Returns when {@link #poll} must next be called, or {@link Long#MAX_VALUE} if idle. */
     public long nextWakeNs() {
         return sender.isStuck() || !acks.isEmpty() || goodbyePending
                 ? Long.MIN_VALUE
@@ -222,8 +211,8 @@ public final class ClientProtocol {
     }
 
     /**
-     * Ends every call as far as its end is known, and says goodbye to the balancer; {@link #poll}
-     * sends what did not go.
+     * Finishes every open call as NOT_RUN or UNKNOWN and sends a goodbye to the cluster. If the
+     * transport refuses the goodbye, {@link #poll} retries it.
      */
     public void close(final long nowNs) {
         if (core.session.state == ClientSession.State.CLOSED) {
@@ -249,44 +238,32 @@ public final class ClientProtocol {
         pollClosed(nowNs);
     }
 
-    /**
-     * @return whether {@link #close} was called and its goodbye has left, or could not.
-     */
+    /** Whether {@link #close} was called and the goodbye has been sent or abandoned. */
     public boolean isClosed() {
         return core.session.state == ClientSession.State.CLOSED && !goodbyePending;
     }
 
-    /**
-     * @return whether the balancer has answered Hello on the current session.
-     */
+    /** Whether the cluster has accepted this client's Hello on the current session. */
     public boolean isReady() {
         return core.session.isReady();
     }
 
-    /**
-     * @return client id, 0: none.
-     */
+    /** Returns the id that the cluster assigned to this client, or 0 if it has none. */
     public long clientId() {
         return core.session.clientId;
     }
 
-    /**
-     * @return highest leadership term seen, {@link Long#MIN_VALUE}: none.
-     */
+    /** Returns the highest leadership term seen, or {@link Long#MIN_VALUE} if none. */
     public long highestTerm() {
         return core.session.highestTerm;
     }
 
-    /**
-     * @return calls that have not ended.
-     */
+    /** Returns the number of calls that have not finished. */
     public long openCalls() {
         return core.counters.calls - core.counters.ended;
     }
 
-    /**
-     * @return why the leader wants no new calls; NONE: it takes them.
-     */
+    /** Returns why the leader has asked to hold back new calls, or NONE if it accepts them. */
     EndReason heldFor() {
         return hold.word().reason;
     }
@@ -295,16 +272,14 @@ public final class ClientProtocol {
         return core.counters;
     }
 
-    /**
-     * @return the slot with its open request, to be looked at only; null where it was not granted.
-     */
+    /** Returns a request slot for inspection only, or null if it was not granted. */
     RequestSlot requestSlot(final int index) {
         return core.slots.find(index);
     }
 
     // ---- the session
 
-    /** A cluster session is open: the client says Hello on it. */
+    /** Starts the Hello handshake on a newly opened cluster session. */
     public void onSessionConnected(final long nowNs, final long sessionId) {
         if (core.session.state != ClientSession.State.CLOSED) {
             core.session.onConnected(nowNs, sessionId);
@@ -316,9 +291,9 @@ public final class ClientProtocol {
     }
 
     /**
-     * There is no session, and the cell takes no further one at present. A client without an id
-     * ends what waits, as it would wait in vain, and refuses what comes until it has a session. One
-     * that has an id waits within its deadlines: its former session may be what is counted.
+     * Handles a cluster that is at its session limit. A client without an id rejects waiting and
+     * new calls until it has a session. A client with an id lets calls wait until their deadlines,
+     * because its own previous session may be the one that fills the limit.
      */
     public void onSessionLimit(final long nowNs) {
         if (core.session.state == ClientSession.State.DISCONNECTED) {
@@ -329,21 +304,21 @@ public final class ClientProtocol {
         }
     }
 
-    /** The cell gives no session for this key: calls end NOT_ALLOWED until it does. */
+    /** The cluster refused this key, so calls fail with NOT_ALLOWED until a session opens. */
     public void onRefused(final long nowNs, final String advice) {
         core.session.unconnected = EndReason.NOT_ALLOWED;
         core.session.advice = advice;
         queue.endWaiting(nowNs, EndReason.NOT_ALLOWED);
     }
 
-    /** Why no call at all is allowed; empty: that is not so. */
+    /** Returns why this client may not invoke anything, or an empty string if it may. */
     public String notAllowed() {
         return core.session.notAllowed();
     }
 
     /**
-     * The session is gone. Open requests stand: payloads go on, and a session in time takes them
-     * over (rule 16).
+     * Handles the loss of the session. Open requests stay valid and payloads continue to flow; a
+     * new session that opens in time takes them over (rule 16).
      */
     public void onSessionLost(final long nowNs) {
         if (core.session.state == ClientSession.State.CLOSED) {
@@ -353,16 +328,16 @@ public final class ClientProtocol {
         }
     }
 
-    /** The transport says that another leader was elected. */
+    /** Handles the transport's report that a new leader was elected. */
     public void onNewLeader(final long nowNs, final long term) {
         core.session.onNewLeader(nowNs, term);
         hold.end();
         core.session.arm(core.alarm);
     }
 
-    // ---- from the balancer
+    // ---- from the cluster
 
-    /** One message on the current session, whose structure has been checked. */
+    /** Handles a message of the current session. Its structure must already have been checked. */
     public void onBalancerMessage(final long nowNs, final DirectBuffer buffer, final int offset) {
         switch (header.wrap(buffer, offset).templateId()) {
             case PlacedDecoder.TEMPLATE_ID ->
@@ -426,7 +401,7 @@ public final class ClientProtocol {
     private void onPlaced(final long nowNs, final PlacedDecoder message) {
         final String endpoint = endpoints.of(message);
         if (endpoint == null || message.token() <= 0) {
-            malformed++; // only its number counts
+            malformed++; // count its egress number all the same, so that no gap appears
             accept(nowNs, message.term(), message.egressNumber());
         } else if (acceptAnswer(nowNs, message.term(), message.egressNumber())) {
             responses.onPlaced(nowNs, message, endpoint);
@@ -435,8 +410,8 @@ public final class ClientProtocol {
     }
 
     /**
-     * The leader wants no new calls for a time. Its word has no number: those who do not know it
-     * miss nothing.
+     * Handles the leader's request to hold back new calls. The message has no egress number, so
+     * that older clients, which ignore it, see no gap.
      */
     private void onHoldCalls(final long nowNs, final HoldCallsDecoder message) {
         final boolean isHeard =
@@ -455,7 +430,7 @@ public final class ClientProtocol {
         final long clientId = message.clientId();
         if (core.session.state != ClientSession.State.HELLO
                 || !core.session.isOwnNonce(message.nonceHigh(), message.nonceLow())
-                || clientId == 0) { // would be no id, and slots would be granted under none
+                || clientId == 0) { // 0 means "no id", so slots cannot be granted under it
             core.counters.ignored++;
             return;
         }
@@ -499,9 +474,7 @@ public final class ClientProtocol {
         }
     }
 
-    /**
-     * The client id is gone: what is open ends, or moves where the caller marked it safe (rule 17).
-     */
+    /** The cluster forgot this client: open calls fail, or retry if that is safe (rule 17). */
     private void onClientUnknown(final long nowNs, final ClientUnknownDecoder message) {
         if (!accept(nowNs, message.term(), message.egressNumber())) {
             return;
@@ -518,7 +491,7 @@ public final class ClientProtocol {
 
     // ---- from workers
 
-    /** A whole message of a worker. What is not sound is counted only. */
+    /** Handles a complete message from a worker. Malformed messages are counted and dropped. */
     public void onWorkerMessage(
             final long nowNs, final DirectBuffer buffer, final int offset, final int length) {
         if (workers.read(nowNs, buffer, offset, length)) {
@@ -528,9 +501,7 @@ public final class ClientProtocol {
         }
     }
 
-    /**
-     * @return messages of balancer and workers that were dropped because they were not sound.
-     */
+    /** Returns the number of malformed messages from the cluster and workers that were dropped. */
     public long malformed() {
         return malformed;
     }
@@ -543,7 +514,7 @@ public final class ClientProtocol {
         return accepted;
     }
 
-    /** The message answers an Invoke. */
+    /** Like {@link #accept} for a response to an Invoke, which also lifts a probed hold. */
     private boolean acceptAnswer(final long nowNs, final long term, final long egressNumber) {
         final boolean accepted = accept(nowNs, term, egressNumber);
         if (accepted) {

@@ -5,16 +5,16 @@ import io.berth.schemas.protocol.ClientWelcomeDecoder;
 import java.util.function.LongSupplier;
 
 /**
- * The client's identity at the balancer and its current cluster session: Hello, terms, egress
- * numbers, resync times.
+ * The client's identity in the cluster and its current session: the Hello handshake, leadership
+ * terms, egress numbers and resync timers.
  */
 final class ClientSession {
     enum State {
         DISCONNECTED,
-        /** Connected, Hello to be answered. */
+        /** Connected, and waiting for the response to Hello. */
         HELLO,
         READY,
-        /** The balancer refuses this client; nothing more is asked on this session. */
+        /** The cluster rejected this client, which sends no more requests on this session. */
         REFUSED,
         CLOSED
     }
@@ -41,22 +41,22 @@ final class ClientSession {
     private int featureLevel;
     EndReason refusal = EndReason.NONE;
 
-    /** Why there is no session, where that is known. */
+    /** Why there is no session, or NONE if the reason is unknown. */
     EndReason unconnected = EndReason.NONE;
 
-    /** What to do where that is NOT_ALLOWED. */
+    /** The remedy to show to the user when that reason is NOT_ALLOWED. */
     String advice = "";
 
     private long helloAtNs = Alarm.NEVER;
     private long helloDelayNs;
     long resyncAtNs = Alarm.NEVER;
 
-    /** No resync for a gap in the numbers before this: gaps come in crowds where all is slow. */
+    /** The earliest next resync after an egress gap. Under overload, gaps come in bursts. */
     private long gapResyncFromNs = Long.MIN_VALUE;
 
     private long gapPauseNs;
 
-    /** The oldest question that nothing has been heard after; NEVER: there is none. */
+    /** When the oldest request since the last response was sent, or NEVER. */
     private long unansweredSinceNs = Alarm.NEVER;
 
     ClientSession(final ClientCore core, final LongSupplier entropy) {
@@ -69,34 +69,29 @@ final class ClientSession {
         return state == State.READY;
     }
 
-    /**
-     * @return whether the cell knows bookings; an older one rejects a request for one.
-     */
+    /** Whether the cluster supports bookings. An older cluster rejects booking requests. */
     boolean knowsBookings() {
         return featureLevel >= BOOKINGS_LEVEL;
     }
 
-    /** Whether the balancer counts the requests that cover held calls against the limits. */
+    /** Whether the cluster counts the requests that cover held calls against the limits. */
     boolean countsHeldCalls() {
         return featureLevel >= LOAD_LEVEL;
     }
 
-    /** An operator may raise the level while a session lasts. */
+    /** Tracks the feature level, which an operator may raise during a session. */
     void onFeatureLevel(final int level) {
         featureLevel = Math.max(featureLevel, level);
     }
 
-    /** Something was sent that the balancer answers. */
+    /** Records that a message was sent to which the cluster must respond. */
     void asked(final long nowNs) {
         if (unansweredSinceNs == Alarm.NEVER) {
             unansweredSinceNs = nowNs;
         }
     }
 
-    /**
-     * @return whether nobody answers: there is no session, or nothing was heard for as long as an
-     *     answer may take before it is asked for again.
-     */
+    /** Whether there is no session, or a response has been overdue for the resend interval. */
     boolean isUnanswered(final long nowNs) {
         return !isReady()
                 || unansweredSinceNs != Alarm.NEVER
@@ -113,8 +108,8 @@ final class ClientSession {
     void onConnected(final long nowNs, final long newSessionId) {
         sessionId = newSessionId;
         unconnected = EndReason.NONE;
-        // Only the leader that opened the session and later ones can speak on it, and those of a
-        // cell that was restored count from further back than what was seen before (rule 2).
+        // Forget the term: a restored cluster may be in a lower term than the client has seen, and
+        // no earlier leader can send on this session anyway (rule 2).
         highestTerm = Long.MIN_VALUE;
         nextEgressNumber = 1;
         resyncAtNs = Alarm.NEVER;
@@ -127,7 +122,7 @@ final class ClientSession {
         resyncAtNs = Alarm.NEVER;
     }
 
-    /** The client id is of no use any more: a new one is asked for. */
+    /** Discards a client id that is no longer valid and requests a new one. */
     void forgetClientId(final long nowNs) {
         clientId = 0;
         secretHigh = 0;
@@ -152,10 +147,7 @@ final class ClientSession {
         }
     }
 
-    /**
-     * @return whether a message of this term may be believed; a gap in the numbers asks for a
-     *     resync (rule 5).
-     */
+    /** Whether to accept a message of this term. An egress gap schedules a resync (rule 5). */
     boolean accept(final long nowNs, final long term, final long egressNumber) {
         if (state == State.DISCONNECTED || state == State.CLOSED) {
             core.counters.ignored++;
@@ -182,8 +174,8 @@ final class ClientSession {
     }
 
     /**
-     * Answers that were lost are asked for at once; where gaps go on, with doubling pauses: who
-     * drops answers has too much to say as it is.
+     * Schedules a resync for lost responses: immediately at first, then with exponential backoff,
+     * because a leader that drops responses is already overloaded.
      */
     private void askForGap(final long nowNs) {
         if (resyncAtNs != Alarm.NEVER) {
@@ -214,7 +206,7 @@ final class ClientSession {
         state = State.READY;
     }
 
-    /** Hello again after this time. */
+    /** Schedules another Hello after this delay, plus jitter. */
     void retryHello(final long nowNs, final long afterNs) {
         helloAtNs = Alarm.after(nowNs, afterNs + core.jitter.upTo(afterNs / 4));
     }
@@ -225,7 +217,7 @@ final class ClientSession {
         helloAtNs = Alarm.NEVER;
     }
 
-    /** Sends Hello when it is due. @return messages sent, -1: the transport took none. */
+    /** Sends Hello if it is due. Returns the number sent, or -1 if the transport refused it. */
     int poll(final long nowNs) {
         if (state != State.HELLO || nowNs < helloAtNs) {
             return 0;

@@ -4,29 +4,26 @@ import io.berth.wire.Drafts;
 import java.util.function.Consumer;
 
 /**
- * Settings of {@link ClientProtocol}. Durations in nanoseconds.
+ * Settings of {@link ClientProtocol}. Durations are in nanoseconds.
  *
- * @param slotsWanted request slots asked for, 1 to 4096.
- * @param maxQueuedCalls calls that may wait locally for a request slot, a name or a session; 0:
- *     reject at once.
- * @param maxFunctions names kept resolved.
- * @param resendNs first wait for an answer before the same bytes are sent again.
- * @param resendMaxNs longest such wait; it doubles from the first, with jitter.
- * @param leaderChangeJitterNs open requests are resynced within this after a leader change.
- * @param resyncIntervalNs a request with an answer that is not final is asked for again after this
- *     silence.
- * @param probeIntervalNs a run known to have begun is asked for again after this silence of its
- *     worker.
- * @param resultWaitNs how long a result is still sought at the worker when the log says that the
- *     run ended.
- * @param maxAttempts requests made for one call, 1: never retried.
- * @param retryPercent retries allowed in percent of calls, beyond {@code retryBurst}.
- * @param retryBurst retries allowed at once.
- * @param retryBaseNs first wait before a retry that the balancer gave no time for; doubles, with
- *     jitter.
- * @param bookings whether calls may run under bookings, without an entry of the log for each.
- * @param runsOutlive whether runs that have begun go on when this client has died, as others may
- *     come for their results. Streams do not, unless they run under a booking.
+ * @param slotsWanted the number of request slots to ask for, 1 to 4096.
+ * @param maxQueuedCalls the number of calls that may wait locally for a request slot, a name or a
+ *     session; 0 rejects such calls immediately.
+ * @param maxFunctions the number of resolved function names to cache.
+ * @param resendNs the initial wait for a response before a message is resent.
+ * @param resendMaxNs the maximum of that wait, which doubles with jitter.
+ * @param leaderChangeJitterNs open requests are resynced within this time of a leader change.
+ * @param resyncIntervalNs a queued or placed request is resynced after this much silence.
+ * @param probeIntervalNs the worker of a started run is probed after this much silence.
+ * @param resultWaitNs how long to keep asking the worker for a result after the cluster has
+ *     reported that the run finished.
+ * @param maxAttempts the maximum number of requests for one call; 1 disables retries.
+ * @param retryPercent retries allowed as a percentage of calls, beyond {@code retryBurst}.
+ * @param retryBurst retries allowed in one burst.
+ * @param retryBaseNs the base of the exponential backoff between retries.
+ * @param bookings whether calls may run under bookings, which saves a Raft log entry per call.
+ * @param runsOutlive whether started runs continue if this client dies, so that another can fetch
+ *     their results. Streamed runs continue only under a booking.
  */
 public record ClientSettings(
         int slotsWanted,
@@ -46,7 +43,7 @@ public record ClientSettings(
         boolean runsOutlive) {
     private static final long MS = 1_000_000L;
 
-    /** Most request slots of one client. */
+    /** The maximum number of request slots of one client. */
     public static final int MAX_SLOTS = 4096;
 
     public ClientSettings {
@@ -65,7 +62,7 @@ public record ClientSettings(
         check("retryBaseNs", retryBaseNs, MS, 60_000 * MS);
     }
 
-    /** With bookings. */
+    /** Creates settings with bookings enabled and {@code runsOutlive} off. */
     public ClientSettings(
             final int slotsWanted,
             final int maxQueuedCalls,
@@ -106,7 +103,7 @@ public record ClientSettings(
         return Drafts.record(ClientSettings.class, new Draft());
     }
 
-    /** The same with another number of request slots and of waiting calls. */
+    /** Returns a copy with different numbers of request slots and waiting calls. */
     public ClientSettings withSlots(final int slots, final int queuedCalls) {
         return with(
                 draft -> {
@@ -115,12 +112,12 @@ public record ClientSettings(
                 });
     }
 
-    /** The same with room for another number of names. */
+    /** Returns a copy with a different size of the function name cache. */
     public ClientSettings withFunctions(final int names) {
         return with(draft -> draft.maxFunctions = names);
     }
 
-    /** The same with another retry policy. */
+    /** Returns a copy with a different retry policy. */
     public ClientSettings withRetries(final int attempts, final int percent, final int burst) {
         return with(
                 draft -> {
@@ -130,12 +127,12 @@ public record ClientSettings(
                 });
     }
 
-    /** The same with or without bookings. */
+    /** Returns a copy with bookings enabled or disabled. */
     public ClientSettings withBookings(final boolean allowed) {
         return with(draft -> draft.bookings = allowed);
     }
 
-    /** The same with what this changes. */
+    /** Returns a copy with the given change applied. */
     public ClientSettings with(final Consumer<Draft> change) {
         return Drafts.changed(this, new Draft(), change);
     }
@@ -148,7 +145,7 @@ public record ClientSettings(
         }
     }
 
-    /** Settings on their way to be others. */
+    /** A mutable copy of the settings, initialised with the defaults. */
     public static final class Draft {
         public int slotsWanted = 256;
         public int maxQueuedCalls = 4_096;

@@ -13,19 +13,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Results that come in chunks: handed on as a stream, or put together (rules 42 and 43). */
+/** Receives chunked results, and streams or reassembles them (rules 42 and 43). */
 final class Downloads {
-    /** A credit so often keeps the result at its worker, and shows it a new way here. */
+    /** A credit at this interval makes the worker keep the result and learn a new return path. */
     private static final long HEARTBEAT_NS = 1_000_000_000L;
 
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
-    /** One result. */
+    /** The transfer of one result. */
     static final class Download extends Transfer {
         private final ReceiveWindow window = new ReceiveWindow();
         private int wholeLength;
 
-        /** Null: a stream, or it waits for memory. */
+        /** The reassembly buffer; null for a stream, or while the download waits for memory. */
         private UnsafeBuffer whole;
 
         private long heardNs;
@@ -46,7 +46,7 @@ final class Downloads {
 
     Downloads(final ClientOutput output, final ClientSettings settings) {
         this.output = output;
-        // Of a stream that pauses nothing is heard but the answers to probes.
+        // A paused stream sends only responses to probes, so allow at least two intervals.
         silenceNs =
                 Math.max(
                         settings.resultWaitNs(),
@@ -57,9 +57,7 @@ final class Downloads {
         return wakeNs;
     }
 
-    /**
-     * @return whether the offer makes sense.
-     */
+    /** Starts the download that a worker offers. Returns false if the offer is invalid. */
     boolean onOffer(final long nowNs, final RequestSlot slot, final ResultOfferDecoder offer) {
         if (of(slot) != null) {
             heard(nowNs, slot.download);
@@ -87,9 +85,7 @@ final class Downloads {
         return true;
     }
 
-    /**
-     * @return whether the chunk is sound.
-     */
+    /** Stores or forwards a chunk. Returns false if the chunk is corrupt. */
     boolean onChunk(final long nowNs, final ChunkDecoder chunk) {
         if (!codec.isWhole(chunk)) {
             return false;
@@ -111,10 +107,8 @@ final class Downloads {
     }
 
     /**
-     * The worker tells the end of the run in the slot.
-     *
-     * @param transferred bytes that it has sent in chunks.
-     * @return whether all of them are here: a result is never short.
+     * Completes the result when the worker reports that the run has finished. Returns false if some
+     * of the {@code transferred} bytes are missing, so that no result is silently truncated.
      */
     boolean conclude(
             final RequestSlot slot,
@@ -165,7 +159,7 @@ final class Downloads {
         boolean hasRoom = true;
         for (int i = 0; i < underWay.size(); i++) {
             final Download download = underWay.get(i);
-            hasRoom = hasRoom && provide(download); // in the order in which they came
+            hasRoom = hasRoom && provide(download); // memory is granted in order of arrival
             if (!download.isOver()) {
                 allow(download);
                 work += tell(nowNs, download);

@@ -3,8 +3,8 @@ package io.berth.client.protocol;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
- * Why a call ended as it did; goes with a {@link ClientEnd}. The first group has the names of the
- * balancer's reasons.
+ * The reason for a call's {@link ClientEnd}. Constants named like the cluster's rejection reasons
+ * have the same meaning.
  */
 public enum EndReason {
     /** With {@link ClientEnd#RAN}: the function returned its result. */
@@ -28,7 +28,7 @@ public enum EndReason {
     TOO_MANY_TENANTS,
     ID_REUSED,
     STALE_SEQUENCE,
-    /** The balancer no longer knows the client id that carried the request (rule 17). */
+    /** The cluster no longer knows the client id that sent the request (rule 17). */
     UNKNOWN_CLIENT,
     BAD_SECRET,
     BAD_SLOT,
@@ -45,10 +45,7 @@ public enum EndReason {
     INVALID_ARGUMENT,
     CELL_EPOCH_BEHIND,
     UNKNOWN_TENANT,
-    /**
-     * Cancelled by the caller or an operator; with {@link ClientEnd#RAN}: the run was ended by the
-     * cancel.
-     */
+    /** The caller or an operator cancelled the call; with {@link ClientEnd#RAN}, during its run. */
     CANCELLED,
     UNRESERVED_CONCURRENCY,
     SCALE_UP_RATE,
@@ -58,36 +55,33 @@ public enum EndReason {
     NO_LABELLED_WORKER,
     TOO_MANY_LABELS,
     UNKNOWN_INVOCATION,
-    /** As a cause: it was the turn of other tenants. */
+    /** A cause of waiting: other tenants were served first. */
     FAIR_SHARE,
-    /** As a cause: a sandbox that starts or is busy was expected to serve it. */
+    /** A cause of waiting: a starting or busy sandbox was expected to serve the call. */
     SANDBOX_EXPECTED,
     CELL_HELD,
-    /** The leader has little space left on its disk and wants no new calls. */
+    /** The leader is low on disk space and accepts no new calls. */
     DISK_LOW,
 
     /** With {@link ClientEnd#RAN}: the function threw; the result is the text of its error. */
     FUNCTION_ERROR,
-    /** With {@link ClientEnd#RAN}: ended by the worker at the time limit of the function. */
+    /** With {@link ClientEnd#RAN}: the worker stopped the run at the function's timeout. */
     TIMED_OUT,
-    /** The balancer declared the worker lost. */
+    /** The cluster declared the worker lost. */
     WORKER_LOST,
-    /** The function ran and returned, its result could not be had any more. */
+    /** The function returned, but its result could no longer be retrieved. */
     RESULT_LOST,
-    /**
-     * The deadline passed while the balancer did not answer: no leader, or none that this client
-     * reaches.
-     */
+    /** The deadline passed while the cluster had no leader that this client could reach. */
     UNAVAILABLE,
-    /** The client has no room for another waiting call. */
+    /** The client's queue of waiting calls is full. */
     CLIENT_QUEUE_FULL,
     /** The client was closed. */
     CLIENT_CLOSED,
     /** A reason that this version does not know. */
     OTHER,
-    /** As a cause: the CPUs of all eligible workers are saturated. */
+    /** A cause of waiting: the CPUs of all eligible workers are saturated. */
     NO_CPU,
-    /** As a cause: the workers that have memory for the function are busy with other starts. */
+    /** A cause of waiting: the workers with enough memory are busy starting other sandboxes. */
     NO_START_SLOT,
     /** Another sandbox would exceed the memory quota of the tenant. */
     TENANT_MEMORY;
@@ -106,9 +100,7 @@ public enum EndReason {
         }
     }
 
-    /**
-     * @return the reason of the same name, {@link #OTHER} for one that is not known here.
-     */
+    /** Returns the reason of the same name, or {@link #OTHER} if this version has none. */
     public static EndReason of(final RejectReason reason) {
         final EndReason known = reason == null ? null : BY_REJECT_CODE[reason.value() & 0xFF];
         return known == null ? OTHER : known;

@@ -1,16 +1,15 @@
 package io.berth.client.protocol;
 
-/** The end of a call in one line, as people read it. */
+/** Formats the outcome of a call as one human-readable line. */
 public final class EndText {
     private static final long NS_PER_MS = 1_000_000L;
 
     private EndText() {}
 
     /**
-     * @param function {@code tenant/function} of the call.
-     * @param rejection the last rejection of the call.
-     * @return such as {@code NOT_RUN(TENANT_CONCURRENCY): tenant shop has 1000 of 1000 in flight,
-     *     retry after 50 ms}.
+     * Returns a line such as {@code NOT_RUN(TENANT_CONCURRENCY): tenant shop has 1000 of 1000 in
+     * flight, retry after 50 ms}. {@code function} is {@code tenant/function}, and {@code
+     * rejection} is the call's last rejection.
      */
     public static String of(
             final ClientEnd end,
@@ -87,7 +86,7 @@ public final class EndText {
         return count + (areBoth ? ", the last one on " : "") + rejection.problem();
     }
 
-    /** What a limit means, with its values; empty where the name of the reason says it all. */
+    /** Describes a limit with its values, or returns "" if the reason's name is enough. */
     public static String limit(
             final EndReason limit, final String function, final Rejection rejection) {
         final String tenant = "tenant " + function.substring(0, Math.max(0, function.indexOf('/')));

@@ -8,12 +8,12 @@ import java.util.BitSet;
 import java.util.List;
 import org.agrona.collections.Object2ObjectHashMap;
 
-/** Names of functions and the ids that they resolved to; a name travels once. */
+/** Caches the ids of function names, so that requests carry an id instead of a name. */
 final class FunctionNames {
     static final int FULL = -1;
     private static final long FRESH_NS = 1_000_000_000L;
 
-    /** One name. */
+    /** One name and the function, or the two weighted versions, that it resolves to. */
     static final class Entry {
         final int handle;
         final String tenant;
@@ -24,10 +24,10 @@ final class FunctionNames {
         long askAtNs = Alarm.NEVER;
         long delayNs;
 
-        /** The id of the function whose alias the name is; 0: it is none. */
+        /** The function's id if the name is an alias, otherwise 0. */
         long aliasOf;
 
-        /** A call from then on has an alias asked for again, in case word of a change was lost. */
+        /** From this time a call refreshes the alias, in case a change notice was lost. */
         long staleAtNs = Alarm.NEVER;
 
         long functionId;
@@ -56,8 +56,8 @@ final class FunctionNames {
         }
 
         /**
-         * Gives the call its version. Steps of the golden ratio keep every stretch of calls close
-         * to the weights, and fall in with no rhythm of the caller.
+         * Chooses the call's version. Stepping by the golden ratio keeps any run of calls close to
+         * the weights and avoids resonating with a periodic caller.
          */
         void route(final Call call) {
             boolean isSecond = false;
@@ -88,9 +88,7 @@ final class FunctionNames {
         this.capacity = capacity;
     }
 
-    /**
-     * @return handle of the name, {@link #FULL} where there is no room for another.
-     */
+    /** Returns the name's handle, or {@link #FULL} if the cache has no space for it. */
     int handle(final String tenant, final String name) {
         final String key = tenant + '/' + name;
         Entry entry = byName.get(key);
@@ -106,9 +104,8 @@ final class FunctionNames {
     }
 
     /**
-     * Gives a new name the handle of one that no open call has, each in turn.
-     *
-     * @return {@link #FULL} where all are in use.
+     * Gives a new name the handle of a name that no open call uses, chosen round-robin. Returns
+     * {@link #FULL} if all are in use.
      */
     int replace(final String tenant, final String name, final CallTable calls) {
         final BitSet used = new BitSet(entries.size());
@@ -123,7 +120,7 @@ final class FunctionNames {
         if (old == null) {
             return FULL;
         }
-        forget(old); // an answer for it may be under way
+        forget(old); // so that a late response for the old name is ignored
         final Entry entry = new Entry(old.handle, tenant, name);
         entry.generation = old.generation;
         entries.set(entry.handle, entry);
@@ -133,16 +130,12 @@ final class FunctionNames {
         return entry.handle;
     }
 
-    /**
-     * @return the entry, or null where there is no such handle.
-     */
+    /** Returns the entry with this handle, or null. */
     Entry find(final int handle) {
         return handle >= 0 && handle < entries.size() ? entries.get(handle) : null;
     }
 
-    /**
-     * @return the entry that asked under this number and still wants to know, or null.
-     */
+    /** Returns the entry that is still waiting for this correlation id, or null. */
     Entry findAsked(final long correlationId) {
         final Entry entry = find((int) (correlationId & 0xFFFF_FFFFL) - 1);
         return entry != null
@@ -156,7 +149,7 @@ final class FunctionNames {
         return entries.size();
     }
 
-    /** The balancer no longer knows the id that this name had. */
+    /** Invalidates the entry, so that the next call resolves the name again. */
     void forget(final Entry entry) {
         entry.resolved = false;
         entry.functionId = 0;
@@ -164,7 +157,7 @@ final class FunctionNames {
         entry.askAtNs = Alarm.NEVER;
     }
 
-    /** The aliases of this function, for 0 of any, may lead elsewhere now. */
+    /** Invalidates the aliases of this function, or of all functions if the id is 0. */
     void forgetAliases(final long functionId) {
         for (int i = 0; i < entries.size(); i++) {
             final Entry entry = entries.get(i);

@@ -3,8 +3,8 @@ package io.berth.client.protocol;
 import io.berth.schemas.protocol.HeldCallsEncoder;
 
 /**
- * Tells the balancer, for operators, how many calls wait here without a request: once a second
- * while there are any, and once when there are none left.
+ * Reports to the cluster how many calls this client holds without a request, so that operators see
+ * them. It reports once a second while there are any, and once more when none are left.
  */
 final class HeldCallsReport {
     private static final long INTERVAL_NS = 1_000_000_000L;
@@ -18,7 +18,7 @@ final class HeldCallsReport {
         this.core = core;
     }
 
-    /** To be called whenever the alarm was cleared; a call that is held sets one. */
+    /** Must be called each time the alarm is cleared. Holding a call sets the alarm. */
     void poll(final long nowNs) {
         if (!core.settings.bookings() || !core.session.isReady() || !core.session.knowsBookings()) {
             return;

@@ -5,14 +5,14 @@ import io.berth.wire.CallAttributes;
 import io.berth.wire.PayloadLimits;
 
 /**
- * What a caller asks for. Mutable and reusable: {@link ClientProtocol#invoke} copies what it needs.
- * Durations in nanoseconds.
+ * The parameters of a call. An instance can be reused, because {@link ClientProtocol#invoke} copies
+ * it. Durations are in nanoseconds.
  */
 public final class InvokeRequest {
-    /** Any zone will do. */
+    /** The zone of a call that has no preference. */
     public static final int ANY_ZONE = 255;
 
-    /** The intended start is the time of the call itself. */
+    /** The intended start of a call that is meant to start when it is made. */
     public static final long NOT_SCHEDULED = Long.MIN_VALUE;
 
     private static final int NO_HANDLE = -1;
@@ -32,7 +32,7 @@ public final class InvokeRequest {
     private CallAttributes attributes = CallAttributes.NONE;
     private boolean wantsStream;
 
-    /** Back to the defaults. */
+    /** Restores the defaults. */
     public InvokeRequest reset() {
         copyFrom(DEFAULTS);
         return this;
@@ -54,110 +54,86 @@ public final class InvokeRequest {
         wantsStream = other.wantsStream;
     }
 
-    /**
-     * @param handle from {@link ClientProtocol#function}; the protocol resolves its name when it
-     *     has to.
-     */
+    /** Sets the function by a handle from {@link ClientProtocol#function}. */
     public InvokeRequest functionHandle(final int handle) {
         this.functionHandle = handle;
         return this;
     }
 
-    /**
-     * @param id an id that the caller has resolved; used when no handle is set.
-     */
+    /** Sets the function by an id that the caller has resolved. Ignored if a handle is set. */
     public InvokeRequest functionId(final long id) {
         this.functionId = id;
         return this;
     }
 
-    /**
-     * @param length bytes, 0 to {@link PayloadLimits#WHOLE}.
-     */
+    /** Sets the payload length in bytes, 0 to {@link PayloadLimits#WHOLE}. */
     public InvokeRequest payloadLength(final int length) {
         this.payloadLength = length;
         return this;
     }
 
     /**
-     * @param durationNs the whole call ends within this, counted on the local monotonic clock from
-     *     the call of invoke. Where the run may begin as late as that, the balancer is given an
-     *     eighth less, at most 100 ms, so that its word, with the cause, comes first.
+     * Sets the time within which the whole call must finish, measured locally from {@code invoke}.
+     * If the run may start that late, the cluster gets a deadline that is shorter by an eighth (at
+     * most 100 ms), so that its rejection, which names the cause, arrives first.
      */
     public InvokeRequest deadlineNs(final long durationNs) {
         this.deadlineNs = durationNs;
         return this;
     }
 
-    /**
-     * @param durationNs the run must have begun within this; 0: as the deadline.
-     */
+    /** Sets the time within which the run must start; 0 means the deadline. */
     public InvokeRequest beginWithinNs(final long durationNs) {
         this.beginWithinNs = durationNs;
         return this;
     }
 
     /**
-     * @param timeNs on the clock of {@code nowNs}: when the call was meant to start, so that a late
-     *     sender hides nothing.
+     * Sets when the call was meant to start, on the clock of {@code nowNs}, so that measured
+     * latency includes the sender's own delay.
      */
     public InvokeRequest intendedStartNs(final long timeNs) {
         this.intendedStartNs = timeNs;
         return this;
     }
 
-    /**
-     * @param allowed may wait in the balancer's queue for a sandbox.
-     */
+    /** Sets whether the call may wait in the cluster's queue for a sandbox. */
     public InvokeRequest mayWait(final boolean allowed) {
         this.mayWait = allowed;
         return this;
     }
 
-    /**
-     * @param safe may run more than once: repeated by itself when a worker or the client id is
-     *     lost.
-     */
+    /** Marks the call as idempotent, so that it is retried if a worker or the client id is lost. */
     public InvokeRequest safeToRepeat(final boolean safe) {
         this.safeToRepeat = safe;
         return this;
     }
 
-    /**
-     * @param allowed may run under a booking, where the settings of the client want them.
-     */
+    /** Sets whether the call may run under a booking, if the client has bookings enabled. */
     public InvokeRequest mayBook(final boolean allowed) {
         this.mayBook = allowed;
         return this;
     }
 
-    /**
-     * @param priorityClass 0 (first) to 2.
-     */
+    /** Sets the priority, from 0 (highest) to 2. */
     public InvokeRequest priority(final int priorityClass) {
         this.priority = priorityClass;
         return this;
     }
 
-    /**
-     * @param preferredZone 0 to 63, or {@link #ANY_ZONE}.
-     */
+    /** Sets the preferred zone: 0 to 63, or {@link #ANY_ZONE}. */
     public InvokeRequest zone(final int preferredZone) {
         this.zone = preferredZone;
         return this;
     }
 
-    /**
-     * @param sent travel with the call to its sandbox.
-     */
+    /** Sets the attributes that are passed to the sandbox with the call. */
     public InvokeRequest attributes(final CallAttributes sent) {
         this.attributes = sent;
         return this;
     }
 
-    /**
-     * @param wanted the result is told in parts as it comes, and not with the end of the call.
-     */
+    /** Sets whether the result is streamed in parts instead of delivered with the outcome. */
     public InvokeRequest wantsStream(final boolean wanted) {
         this.wantsStream = wanted;
         return this;
@@ -176,7 +152,7 @@ public final class InvokeRequest {
         return payloadLength > PayloadLimits.INLINE;
     }
 
-    /** Whether a Run says all of it. */
+    /** Whether a plain Run message can carry the whole call. */
     boolean fitsRun() {
         return attributes == CallAttributes.NONE && !wantsStream && !isLarge();
     }
@@ -225,7 +201,7 @@ public final class InvokeRequest {
         return zone;
     }
 
-    /** Writes what the balancer decides by; the rest is up to who sends it. */
+    /** Writes the fields that affect placement. The sender writes the others. */
     void writeTo(final InvokeEncoder message) {
         message.payloadLength(payloadLength)
                 .priority((short) priority)
@@ -236,9 +212,7 @@ public final class InvokeRequest {
                 .safeToRepeat(safeToRepeat);
     }
 
-    /**
-     * @param named whether the handle is that of a name.
-     */
+    /** Validates the request. {@code named} is whether its handle refers to a known name. */
     boolean isValid(final boolean named) {
         return payloadLength >= 0
                 && attributes != null

@@ -3,8 +3,8 @@ package io.berth.client.protocol;
 import io.berth.wire.SplitMix;
 
 /**
- * A small deterministic generator (SplitMix64) for waits, so that many clients do not ask at the
- * same instant.
+ * A small deterministic generator (SplitMix64) that randomises delays, so that clients do not all
+ * retry at the same instant.
  */
 final class Jitter {
     private long state;
@@ -13,16 +13,12 @@ final class Jitter {
         state = seed;
     }
 
-    /**
-     * @return the duration, give or take a quarter.
-     */
+    /** Returns the duration, plus or minus up to a quarter. */
     long around(final long durationNs) {
         return durationNs - durationNs / 4 + upTo(durationNs / 2);
     }
 
-    /**
-     * @return 0 to the bound, which may be 0.
-     */
+    /** Returns a value from 0 to the bound, inclusive. */
     long upTo(final long boundNs) {
         return boundNs <= 0 ? 0 : Long.remainderUnsigned(next(), boundNs + 1);
     }

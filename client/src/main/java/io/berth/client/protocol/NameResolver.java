@@ -9,7 +9,7 @@ import io.berth.schemas.protocol.ResolveRouteEncoder;
 import io.berth.schemas.protocol.RoutesChangedDecoder;
 import org.agrona.DirectBuffer;
 
-/** Asks the balancer where names lead, and moves on the calls that wait for that. */
+/** Resolves function names through the cluster and resumes the calls that wait for them. */
 final class NameResolver {
     private static final int UNRESOLVED_FACTOR = 4;
 
@@ -36,7 +36,7 @@ final class NameResolver {
         pollFunction(nowNs, entry);
     }
 
-    /** Gives the call the id of its function or version; the name is resolved. */
+    /** Routes a call by a resolved name, and refreshes a stale alias in the background. */
     void route(final long nowNs, final FunctionNames.Entry entry, final Call call) {
         entry.route(call);
         if (nowNs >= entry.staleAtNs && entry.askAtNs == Alarm.NEVER) {
@@ -44,7 +44,7 @@ final class NameResolver {
         }
     }
 
-    /** FunctionResolved, FunctionRoute or RoutesChanged. */
+    /** Handles a FunctionResolved, FunctionRoute or RoutesChanged message. */
     void onMessage(final long nowNs, final MessageHeaderDecoder header) {
         final DirectBuffer buffer = header.buffer();
         final int offset = header.offset();

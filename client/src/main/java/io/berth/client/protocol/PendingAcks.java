@@ -1,8 +1,8 @@
 package io.berth.client.protocol;
 
 /**
- * Acknowledgements of results that the transport did not take at once; bounded in number, the
- * oldest is dropped, and in time: no worker keeps a result for longer.
+ * Result acknowledgements that the transport could not send immediately. The oldest is dropped when
+ * the queue is full, or when its worker must have discarded the result anyway.
  */
 final class PendingAcks {
     /** How long an acknowledgement is worth sending, in nanoseconds. */
@@ -21,9 +21,7 @@ final class PendingAcks {
         }
     }
 
-    /**
-     * @return acknowledgements sent.
-     */
+    /** Retries the pending acknowledgements and returns how many were sent. */
     int poll(final long nowNs, final ClientOutput output) {
         int sent = 0;
         while (count > 0) {
@@ -33,7 +31,7 @@ final class PendingAcks {
                 drop();
                 sent++;
             } else {
-                // One worker out of reach must not hold up the acknowledgements of the others.
+                // One unreachable worker must not block the acknowledgements to the others.
                 rotate();
                 break;
             }

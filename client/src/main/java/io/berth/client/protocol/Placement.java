@@ -5,17 +5,17 @@ import io.berth.schemas.protocol.PlacementKind;
 import io.berth.wire.BookingMark;
 
 /**
- * A placement as the balancer made it: what a Run repeats to the worker. Mutable and reused, so
- * that nothing is allocated for a call; whoever keeps one copies it. Durations in nanoseconds.
+ * The cluster's assignment of a call to a sandbox, which the client forwards to the worker in a
+ * Run. Instances are reused to avoid allocation, so copy one to keep it. Times are in nanoseconds.
  */
 public final class Placement {
-    /** Bytes of the certificate. */
+    /** The length in bytes of the MAC that proves to the worker that the cluster issued this. */
     public static final int MAC_LENGTH = 16;
 
     public long clientId;
     public int requestSlot;
 
-    /** Of the request; under a booking the number of the run. */
+    /** The request's sequence number or, under a booking, the number of the run. */
     public long sequence;
 
     public long invocationId;
@@ -40,11 +40,7 @@ public final class Placement {
     /** The newest version of the payload schema that the worker is known to read. */
     public int workerVersion = 1;
 
-    /**
-     * Takes over what the balancer says.
-     *
-     * @param workerEndpoint the text of the endpoint in the message.
-     */
+    /** Copies the message's fields. {@code workerEndpoint} is its endpoint, already decoded. */
     public void set(final PlacedDecoder message, final String workerEndpoint) {
         clientId = message.clientId();
         requestSlot = message.requestSlot();
@@ -71,14 +67,11 @@ public final class Placement {
         message.getMac(mac, 0, MAC_LENGTH);
     }
 
-    /**
-     * @return whether it lasts for run after run.
-     */
+    /** Whether this placement is a booking, which is valid for many consecutive runs. */
     public boolean isBooking() {
         return BookingMark.isBooking(payloadLength);
     }
 
-    /** Takes over every field of the other. */
     public void copyFrom(final Placement other) {
         clientId = other.clientId;
         requestSlot = other.requestSlot;

@@ -4,8 +4,8 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.StartProblemText;
 
 /**
- * What the balancer said with a rejection: which limit, whose, what was in use, what it allows, and
- * when to come back. Reused, as the outcome that shows it.
+ * The details of a rejection: the limit, its owner, its usage and maximum, and when to retry.
+ * Instances are reused, like the outcome that contains them.
  */
 public final class Rejection {
     EndReason reason = EndReason.NONE;
@@ -16,18 +16,18 @@ public final class Rejection {
     long limitAllowed;
     String problem = "";
 
-    /** Of which function the newest problem is that was heard of, and what it is. */
+    /** The function whose start failure was reported last, and the text of that failure. */
     private long heardOf;
 
     private String heard = "";
 
-    /** What is said of a function before a request for it is rejected. */
+    /** Stores a function's start failure, which the cluster sends just before the rejection. */
     void heard(final long functionId, final String newProblem) {
         heardOf = functionId;
-        heard = StartProblemText.printable(newProblem); // older workers leave that to the reader
+        heard = StartProblemText.printable(newProblem); // older workers do not sanitise it
     }
 
-    /** Takes the values of one rejection. */
+    /** Replaces all values with those of a new rejection. */
     public Rejection set(
             final RejectReason newReason,
             final RejectReason newCause,
@@ -45,7 +45,7 @@ public final class Rejection {
         return this;
     }
 
-    /** As the balancer would say it of a payload above a limit. */
+    /** Sets the rejection that the cluster would send for an oversized payload. */
     public Rejection tooLarge(final long length, final long limit) {
         return set(RejectReason.PAYLOAD_TOO_LARGE, RejectReason.NONE, 0, 0, length, limit);
     }
@@ -70,52 +70,40 @@ public final class Rejection {
         problem = other.problem;
     }
 
-    /**
-     * @return why the last request of the call was rejected; NONE: it was not.
-     */
+    /** Returns why the call's last request was rejected, or NONE if it was not. */
     public EndReason reason() {
         return reason;
     }
 
-    /**
-     * @return with DEADLINE and START_FAILED: what the invocation waited for at the end; else NONE.
-     */
+    /** For DEADLINE and START_FAILED, returns what the invocation last waited for; else NONE. */
     public EndReason cause() {
         return cause;
     }
 
-    /**
-     * @return earliest sensible retry; 0: no retry helps.
-     */
+    /** Returns how long to wait before a retry, or 0 if a retry would not help. */
     public long retryAfterNs() {
         return retryAfterNs;
     }
 
     /**
-     * @return with START_FAILED: why the last start failed, as its worker said it; where a call is
-     *     NOT_ALLOWED for want of a session, or too large for its worker: what to do; else empty.
+     * Returns the worker's error for START_FAILED, or the remedy if the client was refused a
+     * session or the payload is too large for its worker. Otherwise it is empty.
      */
     public String problem() {
         return problem;
     }
 
-    /**
-     * @return function id or tenant index that the limit belongs to; 0 with a limit of neither.
-     */
+    /** Returns the function id or tenant index that owns the limit, or 0 for other limits. */
     public long limitOwnerId() {
         return limitOwnerId;
     }
 
-    /**
-     * @return what was in use.
-     */
+    /** Returns how much of the limit was in use. */
     public long limitCurrent() {
         return limitCurrent;
     }
 
-    /**
-     * @return the limit.
-     */
+    /** Returns the limit's maximum. */
     public long limitAllowed() {
         return limitAllowed;
     }

@@ -1,16 +1,15 @@
 package io.berth.client.protocol;
 
 /**
- * How much is said again at a time. A balancer that does not keep up, or that comes back after a
- * while, must not be met by everything that is open at once, and by all of it again and again: at
- * most {@link #MOST} requests are repeated and not answered, and more of them leave as these are
- * answered. So a client with many open requests goes as fast as the balancer can take it.
+ * Flow control for resends. A slow or recovering leader must not be flooded with every open request
+ * over and over, so at most {@link #MOST} resent requests may be unanswered. Each response admits
+ * another, so the client resends as fast as the leader can respond.
  */
 final class RepeatWindow {
-    /** Requests repeated and not answered, of one client; no less than the slots it has mostly. */
+    /** The maximum number of unanswered resends. It equals the default number of request slots. */
     static final int MOST = 256;
 
-    /** What finds no room tries again after this. */
+    /** A resend that finds the window full is tried again after this pause. */
     private static final long PAUSE_NS = 10_000_000L;
 
     private final Alarm alarm;
@@ -21,10 +20,7 @@ final class RepeatWindow {
         this.alarm = alarm;
     }
 
-    /**
-     * @return whether something about the request may be said again now; if not, the alarm is set
-     *     for when it may be tried.
-     */
+    /** Whether the slot's request may be resent now. If not, sets the alarm for the next try. */
     boolean enter(final long nowNs, final RequestSlot slot) {
         if (slot.repeated) {
             return true;
@@ -41,7 +37,7 @@ final class RepeatWindow {
         return false;
     }
 
-    /** The balancer has answered the request, or it is over: nothing of it is awaited. */
+    /** Frees the request's place in the window once it is answered or finished. */
     void leave(final RequestSlot slot) {
         if (slot.repeated) {
             slot.repeated = false;

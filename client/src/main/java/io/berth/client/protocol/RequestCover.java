@@ -1,13 +1,12 @@
 package io.berth.client.protocol;
 
 /**
- * Counts the waiting calls of one function and the open requests that may bring them a booking. A
- * call needs no request of its own while the open ones cover all calls, because a request outlives
- * a call that an existing booking has served.
+ * Counts one function's waiting calls and the open requests that may return bookings for them. A
+ * request stays open when an existing booking serves its call, so it can cover a later call, which
+ * then needs no request of its own.
  *
- * <p>Calls with {@code mayWait} and calls without are counted apart. Each of the latter is always
- * covered by a request that the balancer has admitted under the limits, so they count against
- * those.
+ * <p>Calls with and without {@code mayWait} are counted separately. Each call without it is always
+ * covered by a request that the cluster has admitted, so it counts against the limits.
  */
 final class RequestCover {
     final boolean mayWait;
@@ -19,10 +18,10 @@ final class RequestCover {
     /** The least urgent priority of the open requests. */
     private int askedPriority;
 
-    /** When there was last no request more than calls. */
+    /** The last time at which every open request was needed by a waiting call. */
     private long neededNs = Long.MIN_VALUE;
 
-    /** Requests wait for long, so a single one asks for all calls that may wait. */
+    /** The function has no free capacity, so one request covers all calls that may wait. */
     private boolean isFull;
 
     RequestCover(final boolean mayWait) {
@@ -50,26 +49,26 @@ final class RequestCover {
         asking++;
     }
 
-    /** A request has a placement, or is over. Returns whether a held call needs its own now. */
+    /** Counts a request as placed or finished. Returns whether a held call now needs its own. */
     boolean requestClosed() {
         asking--;
         isFull &= asking > 0 || held > 0;
         return asking < needed();
     }
 
-    /** A request was placed at once. Returns whether it is news that there is room. */
+    /** Records an immediate placement. Returns whether the function was considered full before. */
     boolean hasRoom() {
         final boolean wasFull = isFull;
         isFull = false;
         return wasFull;
     }
 
-    /** Whether the balancer may serve an open request later than one of this priority. */
+    /** Whether a call of this priority outranks an open request, and so needs its own. */
     boolean isUrgent(final int priority) {
         return priority < askedPriority;
     }
 
-    /** Whether no waiting call needs another request. */
+    /** Whether the open requests are enough for all waiting calls. */
     boolean isCovered(final long nowNs) {
         if (asking <= waiting) {
             neededNs = nowNs;
@@ -78,9 +77,8 @@ final class RequestCover {
     }
 
     /**
-     * Whether a request that has had neither placement nor call since then is still of use.
-     *
-     * @param isQueued whether the balancer has said that it waits.
+     * Whether to keep a request that has had neither a placement nor a call since {@code sinceNs}.
+     * {@code isQueued} is whether the cluster has reported it as queued.
      */
     boolean isOfUse(final long sinceNs, final boolean isQueued) {
         final boolean wereAllNeeded = asking <= waiting || neededNs > sinceNs;

@@ -7,8 +7,8 @@ import io.berth.schemas.protocol.InvokeEncoder;
 import io.berth.schemas.protocol.ReleaseEncoder;
 
 /**
- * What leaves for a request slot and when: first sends, resends of the same bytes, resyncs, cancels
- * (rules 12 to 14).
+ * Sends the messages of request slots and times their resends, resyncs and cancellations (rules 12
+ * to 14).
  */
 final class RequestSender {
     private static final long MIN_WIRE_DEADLINE_NS = 1_000_000L;
@@ -28,7 +28,7 @@ final class RequestSender {
     private final ClientResyncEncoder resync = new ClientResyncEncoder();
     private final RequestSlot[] asked = new RequestSlot[RESYNC_CHUNK];
 
-    /** The transport refused something: every poll tries again until it takes it. */
+    /** The transport refused a message, so every poll retries until it is accepted. */
     private boolean stuck;
 
     private boolean resyncsWanted;
@@ -47,7 +47,7 @@ final class RequestSender {
         stuck = false;
     }
 
-    /** Opens a request for the call: its bytes are fixed here and stay the same at every resend. */
+    /** Opens a request for the call. Its content is fixed here, so every resend is identical. */
     void open(final long nowNs, final RequestSlot slot, final Call call) {
         forget(slot);
         if (call.line != null && call.line.wantsBooking() && core.session.knowsBookings()) {
@@ -77,8 +77,8 @@ final class RequestSender {
     }
 
     /**
-     * What the balancer is given less than the caller gave, so that its word, with the cause, comes
-     * before the call ends here without one.
+     * Returns how much to shorten the deadline sent to the cluster, so that its rejection, which
+     * names the cause, arrives before the call times out locally.
      */
     private static long headStart(final long nowNs, final Call call) {
         return call.beginByNs < call.deadlineAtNs
@@ -87,8 +87,7 @@ final class RequestSender {
     }
 
     /**
-     * The request has ended for the caller, and the balancer is not known to know. Tells it until
-     * it does.
+     * Cancels a request that the caller no longer needs but that may still be open in the cluster.
      */
     void cancelOpen(final long nowNs, final RequestSlot slot) {
         leaveLine(slot);
@@ -104,8 +103,8 @@ final class RequestSender {
             call.outcome.requestSlot = -1;
             call.outcome.sequence = 0;
             call.outcome.attempts--;
-            // The log has not seen this number: it is given to the next request, and the state of
-            // the one before stands.
+            // The request was never sent, so the next request reuses its sequence number and the
+            // previous request's state still applies.
             slot.sequence--;
             forget(slot);
             slot.enter(Phase.FREE);
@@ -119,7 +118,7 @@ final class RequestSender {
         flush(nowNs, slot);
     }
 
-    /** The request has a placement, or is over: one that waits here because of it gets its own. */
+    /** Stops counting a placed or finished request, and queues a held call that relied on it. */
     void stopAsking(final RequestSlot slot) {
         final Call uncovered = slot.line == null ? null : slot.line.stopAsking(slot);
         if (uncovered != null) {
@@ -127,7 +126,7 @@ final class RequestSender {
         }
     }
 
-    /** The request was placed at once: others may be, too, and all calls that wait here ask. */
+    /** After an immediate placement, capacity is free again: all held calls get own requests. */
     void onRoom(final RequestSlot slot) {
         if (slot.line != null && slot.cover.hasRoom()) {
             for (Call call = slot.line.firstHeld(slot.cover);
@@ -138,7 +137,7 @@ final class RequestSender {
         }
     }
 
-    /** No call can count on the slot any more: on its request, or on its booking. */
+    /** Withdraws the slot's request or booking from the calls that wait for a booking. */
     private void leaveLine(final RequestSlot slot) {
         if (slot.call != null && slot.call.line != null) {
             slot.call.line.remove(slot.call);
@@ -152,14 +151,14 @@ final class RequestSender {
         }
     }
 
-    /** The slot has no request. */
+    /** Clears the slot's request and removes it from the booking queue and the resend window. */
     void forget(final RequestSlot slot) {
         leaveLine(slot);
         repeats.leave(slot);
         slot.clearRequest();
     }
 
-    /** The balancer has said something about the request. */
+    /** Records a response to the slot's request, and samples the round-trip time. */
     void heard(final long nowNs, final RequestSlot slot) {
         if (slot.invokedAtNs != Alarm.NEVER) {
             roundTrip.sample(nowNs - slot.invokedAtNs);
@@ -168,9 +167,7 @@ final class RequestSender {
         repeats.leave(slot);
     }
 
-    /**
-     * The request is over. @param endKnown whether the log's end, or the worker's, is known here.
-     */
+    /** Frees the slot. {@code endKnown} is whether the cluster or worker reported the outcome. */
     void free(final RequestSlot slot, final boolean endKnown) {
         leaveLine(slot);
         repeats.leave(slot);
@@ -201,7 +198,7 @@ final class RequestSender {
         want(nowNs, slot, RequestSlot.RUN);
     }
 
-    /** The answer is not final: ask again after a while, in case the next one gets lost. */
+    /** Schedules a resync of an unfinished request, in case the next response is lost. */
     void armResync(final long nowNs, final RequestSlot slot) {
         final long interval;
         switch (slot.phase()) {
@@ -226,7 +223,7 @@ final class RequestSender {
         core.alarm.at(slot.runAtNs);
     }
 
-    /** Every open request is asked for; cancels of ended ones are sent again. */
+    /** Asks the leader for the state of every open request, and resends pending cancellations. */
     void resyncAll(final long nowNs) {
         for (int i = 0; i < core.slots.granted(); i++) {
             final RequestSlot slot = core.slots.at(i);
@@ -247,7 +244,7 @@ final class RequestSender {
         sendResyncs(nowNs);
     }
 
-    /** Does what is due for the slot and arms the alarm for the rest. */
+    /** Sends whatever is due for the slot and sets the alarm for its next timer. */
     void poll(final long nowNs, final RequestSlot slot) {
         if (nowNs >= slot.logAtNs && core.session.isReady()) {
             onLogTimer(nowNs, slot);
@@ -315,7 +312,7 @@ final class RequestSender {
         slot.logAtNs = Alarm.NEVER;
         if (slot.phase() == Phase.CANCELLING) {
             if (slot.cancelsSent >= MOST_CANCELS) {
-                // The next sequence of this slot cancels what is left of it.
+                // Give up: the slot's next request implicitly cancels this one.
                 free(slot, false);
             } else {
                 slot.pending |= RequestSlot.CANCEL;
@@ -361,7 +358,7 @@ final class RequestSender {
                 .deadlineNs(slot.deadlineNs)
                 .requestSlot(slot.index);
         slot.call.request.writeTo(invoke);
-        if (!slot.invokeLeft) { // a repeat has the same flags, whatever the level is by then
+        if (!slot.invokeLeft) { // a resend keeps these flags even if the feature level changes
             slot.outlivesClient =
                     core.settings.runsOutlive()
                             && core.session.knowsBookings()
@@ -373,7 +370,7 @@ final class RequestSender {
                 .outlivesClient(slot.outlivesClient)
                 .holdsCalls(slot.holdsCalls)
                 .mayBook(slot.isAsking);
-        // Also where it does not leave: a leader that has stepped down takes nothing.
+        // Record this even if the send fails: a deposed leader accepts nothing.
         core.session.asked(nowNs);
         if (!core.ask(invoke.encodedLength())) {
             stuck = true;
@@ -431,7 +428,7 @@ final class RequestSender {
         if (++slot.runsSent > 1) {
             core.counters.runsResent++;
             if (slot.logAtNs == Alarm.NEVER && slot.booked && slot.loggedEnd == null) {
-                armResync(nowNs, slot); // its worker may be gone
+                armResync(nowNs, slot); // the worker may be lost, which only the leader can confirm
             }
         }
         if (slot.phase() == Phase.PLACED) {

@@ -9,21 +9,21 @@ import io.berth.schemas.protocol.InvocationState;
 final class RequestSlot {
     enum Phase {
         FREE,
-        /** Invoke to be sent, or sent and not answered. */
+        /** The Invoke is unsent or unanswered. */
         SENT,
-        /** The balancer has it in a queue. */
+        /** The cluster has queued the request. */
         WAITING,
-        /** A placement is here, its payload is still to be sent. */
+        /** A placement has arrived, but the payload has not been sent yet. */
         PLACED,
-        /** The payload was sent, the worker has not answered. */
+        /** The payload was sent, and the worker has not responded yet. */
         RUN_SENT,
-        /** The worker has begun, or receives. */
+        /** The worker is receiving the payload or running it. */
         RUNNING,
-        /** The worker refused; a newer placement or an end will come. */
+        /** The worker refused the run; the cluster will send a newer placement or an outcome. */
         REFUSED,
-        /** Nothing runs under the booking. */
+        /** The slot holds an idle booking. */
         BOOKED,
-        /** The call has ended here; the balancer is being told. */
+        /** The call has finished locally, and the client is cancelling it in the cluster. */
         CANCELLING;
 
         /** Returns whether a slot may enter this phase from the given one. */
@@ -53,42 +53,39 @@ final class RequestSlot {
     long sequence;
     Call call;
 
-    /** The end of the last request that reached the log is known here. */
+    /** The client knows the outcome of the last request that reached the Raft log. */
     boolean previousEnded;
 
-    /** Its numbers do not fit those of the balancer: never used again under this client id. */
+    /** The cluster rejected this slot or its sequence, so this client id never uses it again. */
     boolean retired;
 
-    /** What is still to be handed to the transport: bits of INVOKE, CANCEL, RELEASE, RUN. */
+    /** The messages that still have to be sent: a bit set of INVOKE, CANCEL, RELEASE and RUN. */
     int pending;
 
     boolean resyncWanted;
 
-    /** Something about the request was said again and is not answered: see {@link RepeatWindow}. */
+    /** A resend for this request is unanswered and occupies the {@link RepeatWindow}. */
     boolean repeated;
 
     boolean invokeLeft;
 
-    /** When its Invoke left first; NEVER: no sample of a round trip. */
+    /** When the Invoke was first sent, or NEVER if it cannot serve as a round-trip sample. */
     long invokedAtNs = Alarm.NEVER;
 
     int cancelsSent;
     long logAtNs;
     long logDelayNs;
 
-    /** What the balancer is given of the call's time. */
+    /** The relative deadline that is sent to the cluster. */
     long deadlineNs;
 
     final Placement placement = new Placement();
     boolean placed;
 
-    /**
-     * All bytes of the payload left under the token of the placement, and no word proves that they
-     * were not run.
-     */
+    /** The whole payload was sent under the current token, so the call may have run. */
     boolean payloadLeft;
 
-    /** The last transfers in this slot, which may be over; null: there was none. */
+    /** The slot's latest chunked transfers, which may have finished; null if there were none. */
     Uploads.Upload upload;
 
     Downloads.Download download;
@@ -98,15 +95,15 @@ final class RequestSlot {
     long runDelayNs;
     long releaseToken;
 
-    /** The run's end by the log, while its result is still sought at the worker; null: none. */
+    /** The outcome that the cluster reported while the result is still being fetched, or null. */
     InvocationState loggedEnd;
 
     long resultLimitNs;
 
-    /** Of the function whose calls may have what the request brings; null: only its call may. */
+    /** The queue of calls that may use a booking from this request; null if it is not shared. */
     BookingPool.Line line;
 
-    /** The request has no placement yet, and may bring a booking. */
+    /** The request has no placement yet and may return a booking. */
     boolean isAsking;
 
     /** Where the request is counted while it {@link #isAsking}. */
@@ -118,23 +115,21 @@ final class RequestSlot {
     boolean holdsCalls;
     boolean outlivesClient;
 
-    /** The balancer has said that it waits for a limit, or for room on the workers. */
+    /** The cluster reported that the request waits for a limit or for capacity on the workers. */
     boolean isAtLimit;
 
-    /**
-     * The call that made the request has left it: what the log says of it is not of a later one.
-     */
+    /** The original call has left this request, so a cancellation is not meant for a later call. */
     boolean wasSpare;
 
-    /** The placement is a booking; its sequence is the number of the last run. */
+    /** The placement is a booking, and its sequence field numbers the latest run. */
     boolean booked;
 
     long idleSinceNs;
 
-    /** The next one of the idle bookings of the function. */
+    /** The next idle booking of the same function, which was used less recently. */
     RequestSlot usedBefore;
 
-    /** Stands where a request or an idle booking has no call; made when first needed. */
+    /** A placeholder call for a request or idle booking that has none; created on first use. */
     private Call nobody;
 
     RequestSlot(final int index) {
@@ -152,14 +147,12 @@ final class RequestSlot {
         phase = next;
     }
 
-    /**
-     * @return whether the request or the booking is open and has no call.
-     */
+    /** Whether the slot has an open request or a booking, but no call. */
     boolean isSpare() {
         return call != null && call == nobody;
     }
 
-    /** The call ends or goes elsewhere, and the booking stays. @param untilNs it is wanted. */
+    /** Detaches the call and keeps the booking for any other call until {@code untilNs}. */
     void leaveToAny(final long untilNs) {
         if (nobody == null) {
             nobody = new Call(-1);
@@ -171,9 +164,7 @@ final class RequestSlot {
         wasSpare = true;
     }
 
-    /**
-     * The call goes elsewhere, and its request stays as it was sent. @param untilNs it is wanted.
-     */
+    /** Detaches the call and keeps its request, unchanged for resends, until {@code untilNs}. */
     void leaveRequestToAny(final long untilNs) {
         final Call sender = call;
         leaveToAny(untilNs);
@@ -181,7 +172,7 @@ final class RequestSlot {
         nobody.functionId = sender.functionId;
     }
 
-    /** As new, for another client id. */
+    /** Resets the slot for a new client id. */
     void reset() {
         clearRequest();
         phase = Phase.FREE;
@@ -190,7 +181,7 @@ final class RequestSlot {
         retired = false;
     }
 
-    /** Forgets the request but not the number of the slot. */
+    /** Clears the request's state but keeps the slot's sequence number. */
     void clearRequest() {
         call = null;
         pending = 0;

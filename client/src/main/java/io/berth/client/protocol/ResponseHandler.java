@@ -19,10 +19,10 @@ import io.berth.schemas.protocol.WaitingDecoder;
 import io.berth.wire.FullMark;
 
 /**
- * What the balancer and the workers say of an open request, and what follows for its call. Whether
- * a payload may have run is told by two things: bytes that left under the token of the current
- * placement, and the log, which grants a newer token, or ends an invocation without one, only when
- * the older token never began. A refusal proves nothing, as an earlier copy may have run.
+ * Applies the responses of the cluster and of workers to open requests and their calls. A call may
+ * have run if its payload was sent under the current placement's token. Only the cluster can prove
+ * otherwise, by issuing a newer token or finishing the invocation without one. A worker's refusal
+ * proves nothing, because an earlier copy of the payload may have run.
  */
 final class ResponseHandler {
     private final ClientCore core;
@@ -31,7 +31,7 @@ final class ResponseHandler {
     private final PendingAcks acks;
     private final BookedRuns booked;
 
-    /** What the balancer rejects, and why starts have failed. */
+    /** Holds the rejection being handled, and the start failure that was reported before it. */
     private final Rejection rejection = new Rejection();
 
     ResponseHandler(
@@ -47,11 +47,9 @@ final class ResponseHandler {
         this.booked = booked;
     }
 
-    // ---- from the balancer
+    // ---- from the cluster
 
-    /**
-     * @param endpoint the text of the one in the message.
-     */
+    /** Handles a placement. {@code endpoint} is the message's endpoint, already decoded. */
     void onPlaced(final long nowNs, final PlacedDecoder offered, final String endpoint) {
         final RequestSlot slot =
                 find(nowNs, offered.clientId(), offered.requestSlot(), offered.sequence());
@@ -81,8 +79,8 @@ final class ResponseHandler {
             slot.line.removeIdle(slot);
         }
         final boolean isAtOnce = slot.phase() == Phase.SENT;
-        // A newer token exists only because the older one is known never to have begun (rules 20
-        // and 23).
+        // The cluster issues a newer token only if no run started under the older one (rules 20 and
+        // 23).
         slot.payloadLeft = false;
         slot.runsSent = 0;
         slot.placed = true;
@@ -136,14 +134,14 @@ final class ResponseHandler {
         }
     }
 
-    /** The request has no call: its booking is for whichever waits first. */
+    /** Handles a placement for a request without a call: a booking goes to the first waiter. */
     private void onSparePlaced(final long nowNs, final RequestSlot slot) {
         if (slot.booked) {
             slot.placement.sequence = 0;
             booked.next(nowNs, slot);
             sender.stopAsking(slot);
         } else {
-            // For one run, with a payload as long as that of the call that has left.
+            // A single-run placement is tied to the original call's payload length.
             sender.releasePlacement(nowNs, slot, slot.placement.token);
             sender.cancelOpen(nowNs, slot);
         }
@@ -171,7 +169,7 @@ final class ResponseHandler {
         }
     }
 
-    /** Why the last start of a function failed; said before a rejection for that. */
+    /** Stores why a function failed to start. The rejection that it explains follows. */
     void onFunctionProblem(final FunctionProblemDecoder message) {
         rejection.heard(message.functionId(), message.text());
     }
@@ -192,20 +190,20 @@ final class ResponseHandler {
             return;
         }
         if (slot.payloadLeft && reason == RejectReason.INTERNAL) {
-            core.counters.ignored++; // only a repeat failed: the worker and the log end the run
+            core.counters.ignored++; // only a resend failed; the run's outcome will still arrive
             return;
         }
         slot.retired =
                 reason == RejectReason.STALE_SEQUENCE
                         || reason == RejectReason.ID_REUSED
                         || reason == RejectReason.BAD_SLOT;
-        // Such a word is of the message that was answered: what an earlier copy began stands.
+        // These reasons reject only this copy of the request: an earlier copy may have run.
         final boolean mayRun = slot.payloadLeft && slot.retired;
         final Call call = slot.isSpare() ? null : slot.call;
         if (reason == RejectReason.PAYLOAD_TOO_LARGE) {
             core.bookings.limitPayloads(message.limitAllowed());
         }
-        // A number that was not taken into the slot leaves the one before it open there.
+        // An invalid request did not replace the slot's previous one, which may still be open.
         sender.free(slot, reason != RejectReason.INVALID_ARGUMENT);
         if (call == null) {
             return;
@@ -238,8 +236,8 @@ final class ResponseHandler {
             sender.free(slot, true);
             return;
         }
-        // The token says under which placement it began; none, or another than the payload left
-        // under: it never ran.
+        // The message names the token under which a run started. If the payload was not sent under
+        // that token, this call never ran.
         final boolean mayHaveRun = slot.payloadLeft && message.token() == slot.placement.token;
         final InvocationState end = message.end();
         switch (end) {
@@ -264,7 +262,7 @@ final class ResponseHandler {
         }
     }
 
-    /** A booking is over; runs above the last one that it names never began (rule 48). */
+    /** Handles the end of a booking. Runs after its reported last run never started (rule 48). */
     void onBookingOver(final long nowNs, final BookingOverDecoder message) {
         final RequestSlot slot =
                 find(nowNs, message.clientId(), message.requestSlot(), message.sequence());
@@ -313,12 +311,10 @@ final class ResponseHandler {
 
     // ---- from a worker
 
-    /**
-     * @param message its body, the result or the text of the function error, is whole.
-     */
+    /** Handles a result or function error whose checksum has been verified. */
     void onResult(final long nowNs, final RequestSlot slot, final ResultDecoder message) {
         if (slot.call == null) {
-            // Ended here already; the worker need not keep it.
+            // The call has already finished locally, so let the worker discard the result.
             acknowledge(nowNs, slot);
             return;
         }
@@ -356,7 +352,7 @@ final class ResponseHandler {
         completer.end(nowNs, call, ClientEnd.RAN, reason, 0, message);
     }
 
-    /** Under a booking the next run does, or its end. */
+    /** Acknowledges a result. A booking needs no message: its next run or its end implies it. */
     private void acknowledge(final long nowNs, final RequestSlot slot) {
         if (!slot.booked) {
             acks.send(nowNs, core.output, slot.placement);
@@ -377,7 +373,7 @@ final class ResponseHandler {
         onUnderWay(nowNs, slot);
     }
 
-    /** The worker receives, runs or delivers. */
+    /** Records that the worker is receiving the payload, running it or sending the result. */
     void onUnderWay(final long nowNs, final RequestSlot slot) {
         if (slot.phase() == Phase.RUN_SENT
                 || slot.phase() == Phase.RUNNING
@@ -399,16 +395,16 @@ final class ResponseHandler {
         }
         core.counters.refusals++;
         if (message.reason() == RefuseReason.MALFORMED) {
-            // Damaged on its way; the same bytes are sent again when their time comes.
+            // The payload was corrupted in transit; the resend timer will send it again.
             return;
         }
         if (slot.loggedEnd != null) {
-            // It has run, and its worker has nothing more to say of it.
+            // The call ran, but its worker no longer has the result.
             giveUpResult(nowNs, slot);
             return;
         }
-        // No proof that nothing of it ran: an earlier copy may have. The log knows, by a newer
-        // token or an end.
+        // An earlier copy of the payload may have run, so wait for the cluster to send a newer
+        // placement or an outcome.
         awaitLog(nowNs, slot);
     }
 
@@ -420,7 +416,7 @@ final class ResponseHandler {
         sender.armResync(nowNs, slot);
     }
 
-    /** The booking is over, and the run under it never began nor will (rule 49). */
+    /** Handles a worker's report that the booking ended before this run started (rule 49). */
     void onBookingRefused(final long nowNs, final BookingRefusedDecoder message) {
         final RequestSlot slot =
                 findRun(message.requestSlot(), message.sequence(), message.token());
@@ -440,9 +436,11 @@ final class ResponseHandler {
         }
     }
 
-    // ---- the clock
+    // ---- timeouts
 
-    /** The log said how the run ended, and its result could not be had in time. */
+    /**
+     * Finishes a call whose outcome the cluster reported but whose result did not arrive in time.
+     */
     void giveUpResult(final long nowNs, final RequestSlot slot) {
         switch (slot.loggedEnd) {
             case FAILED:
@@ -460,9 +458,8 @@ final class ResponseHandler {
     // ---- details
 
     /**
-     * The run of the call never began, nor will it.
-     *
-     * @param isPlacedAgain whether the log goes on with the request, as nothing ran under it.
+     * Requeues a call whose run never started, unless it was cancelled. {@code isPlacedAgain} is
+     * whether the cluster will place the request again, because nothing ran under it.
      */
     private void sendAgain(final long nowNs, final RequestSlot slot, final boolean isPlacedAgain) {
         final Call call = slot.call;
@@ -481,7 +478,7 @@ final class ResponseHandler {
             finish(nowNs, slot, ClientEnd.RAN, EndReason.CANCELLED);
             return;
         }
-        // Also where the caller did not ask for it: an operator did, and means the call.
+        // Do not retry even if the caller did not cancel: an operator meant to stop this call.
         sender.free(slot, true);
         completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.CANCELLED);
     }
@@ -492,7 +489,7 @@ final class ResponseHandler {
         if (mayHaveRun) {
             call.outcome.workersLost++;
         }
-        // A call that has ended two workers would end them all.
+        // A call that may have crashed two workers could crash them all.
         final boolean mayRepeat = call.mayRunAgain() && call.outcome.workersLost < 2;
         if ((!mayHaveRun || mayRepeat) && completer.retry(nowNs, call, 0)) {
             call.outcome.repeatedAfterLoss |= mayHaveRun;
@@ -516,7 +513,7 @@ final class ResponseHandler {
         slot.pending &= ~(RequestSlot.INVOKE | RequestSlot.CANCEL);
         slot.resultLimitNs = Alarm.after(nowNs, core.settings.resultWaitNs());
         core.alarm.at(slot.resultLimitNs);
-        // Asked for once more after a refusal too: its worker has the result, or refuses again.
+        // Ask the worker again, even after a refusal: it returns the result or refuses again.
         slot.enter(Phase.RUN_SENT);
         sender.sendRun(nowNs, slot);
     }
@@ -528,9 +525,7 @@ final class ResponseHandler {
         completer.end(nowNs, call, end, reason);
     }
 
-    /**
-     * The id may be of a function that was deleted and made again: its name is asked for once more.
-     */
+    /** Resolves the name once more, because the function may have been deleted and recreated. */
     private boolean resolveAgain(final long nowNs, final Call call) {
         final FunctionNames.Entry entry = core.functions.find(call.request.functionHandle());
         if (entry == null

@@ -1,8 +1,8 @@
 package io.berth.client.protocol;
 
 /**
- * Bounds retries to a share of the calls, so that trouble is not multiplied: a token bucket in
- * thousandths of a retry.
+ * Limits retries to a share of all calls, so that retries do not amplify an overload. It is a token
+ * bucket that counts thousandths of a retry.
  */
 final class RetryBudget {
     private static final long ONE = 1_000;

@@ -1,11 +1,10 @@
 package io.berth.client.protocol;
 
 /**
- * How long the balancer's first word takes at present, and so how long to wait for it before asking
- * again: mean and deviation smoothed as for TCP's retransmission timer (V. Jacobson, Congestion
- * Avoidance and Control, SIGCOMM 1988; RFC 6298). Only requests that were asked once are samples
- * (P. Karn, C. Partridge, SIGCOMM 1987). Without it a slow balancer would be asked everything again
- * just because it is slow.
+ * Estimates the leader's response time to set the resend timeout, so that a slow leader does not
+ * get every request twice. Mean and deviation are smoothed as for TCP's retransmission timer (V.
+ * Jacobson, Congestion Avoidance and Control, SIGCOMM 1988; RFC 6298). Only requests that were sent
+ * once are sampled (P. Karn, C. Partridge, SIGCOMM 1987).
  */
 final class RoundTrip {
     private static final int MEAN_SHIFT = 3;
@@ -17,10 +16,7 @@ final class RoundTrip {
     private long meanNs;
     private long deviationNs;
 
-    /**
-     * @param leastNs least pause, also before the first sample.
-     * @param mostNs longest pause.
-     */
+    /** Creates an estimator whose timeout starts at {@code leastNs} and stays within the bounds. */
     RoundTrip(final long leastNs, final long mostNs) {
         this.leastNs = leastNs;
         this.mostNs = mostNs;
@@ -40,9 +36,7 @@ final class RoundTrip {
         meanNs = Math.max(1, meanNs + (errorNs >> MEAN_SHIFT));
     }
 
-    /**
-     * @return the pause before the first repetition, in ns.
-     */
+    /** Returns the timeout before the first resend. */
     long pauseNs() {
         return Math.max(leastNs, Math.min(mostNs, meanNs + DEVIATIONS * deviationNs));
     }

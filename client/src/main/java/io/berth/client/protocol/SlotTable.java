@@ -1,8 +1,8 @@
 package io.berth.client.protocol;
 
 /**
- * The request slots of the current client id; free ones are taken in the order they were freed, so
- * a slot is reused late.
+ * The request slots of the current client id. Free slots are reused in FIFO order, which delays
+ * each slot's reuse as long as possible.
  */
 final class SlotTable {
     private final RequestSlot[] slots;
@@ -20,7 +20,7 @@ final class SlotTable {
         }
     }
 
-    /** A new client id: every slot starts again at sequence 1. */
+    /** Resets all slots for a new client id, so that each starts again at sequence 1. */
     void reset() {
         granted = 0;
         freeCount = 0;
@@ -30,7 +30,7 @@ final class SlotTable {
         }
     }
 
-    /** Slots up to this number may be used; slots granted before stay. */
+    /** Makes the first {@code count} slots usable. The number of granted slots never shrinks. */
     void grant(final int count) {
         final int usable = Math.min(count, slots.length);
         while (granted < usable) {
@@ -38,16 +38,12 @@ final class SlotTable {
         }
     }
 
-    /**
-     * @return slots in use or usable; {@link #at} goes below it.
-     */
+    /** Returns the number of granted slots: the exclusive bound for {@link #at}. */
     int granted() {
         return granted;
     }
 
-    /**
-     * @return the slot, or null where it was not granted.
-     */
+    /** Returns the slot, or null if it was not granted. */
     RequestSlot find(final int index) {
         return index >= 0 && index < granted ? slots[index] : null;
     }
@@ -67,7 +63,7 @@ final class SlotTable {
         return slot;
     }
 
-    /** The slot has no open request any more. */
+    /** Makes a slot without an open request available again, unless it is retired. */
     void addFree(final RequestSlot slot) {
         if (!slot.retired) {
             final int position = freeHead + freeCount;

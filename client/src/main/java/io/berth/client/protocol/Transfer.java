@@ -1,8 +1,8 @@
 package io.berth.client.protocol;
 
-/** Chunks of one call under one placement. It is over when its slot has anything else. */
+/** A chunked upload or download. It is over once its slot has another call or placement. */
 abstract class Transfer {
-    /** Timers of transfers are looked at so often. */
+    /** The interval at which the timers of transfers are checked. */
     static final long LOOK_NS = 50_000_000L;
 
     final RequestSlot slot;
@@ -11,7 +11,7 @@ abstract class Transfer {
     private final long token;
     private final long sequence;
 
-    /** As the worker has named it. */
+    /** The transfer id that the worker assigned. */
     long id;
 
     Transfer(final RequestSlot slot) {

@@ -3,11 +3,11 @@ package io.berth.client.protocol;
 import org.agrona.DirectBuffer;
 
 /**
- * The part of {@link ClientOutput} for attributes, large payloads and streamed results. By default
- * every worker counts as one of schema version 1, and none of them leaves.
+ * The part of {@link ClientOutput} for attributes, large payloads and streamed results. The
+ * defaults treat every worker as schema version 1, which supports none of these.
  */
 public interface TransferOutput {
-    /** What a worker reads is not known before its answers can arrive. */
+    /** The worker's schema version is unknown until its response channel is connected. */
     int NOT_CONNECTED = 0;
 
     /** The schema version that the worker of the placement reads, or {@link #NOT_CONNECTED}. */
@@ -16,10 +16,10 @@ public interface TransferOutput {
     }
 
     /**
-     * As {@link ClientOutput#sendRun}, with what else the request asks for, and without a payload
-     * that is too long for one message.
+     * Like {@link ClientOutput#sendRun}, but with the request's attributes and stream flag. A
+     * payload too long for one message is omitted and follows in chunks.
      *
-     * @param payloadId the same under each placement of the call.
+     * @param payloadId identifies the payload across all placements of the call.
      */
     default boolean sendOpenRun(
             final Placement placement,
@@ -29,32 +29,32 @@ public interface TransferOutput {
         return false;
     }
 
-    /** Whether it is worth making a chunk for the worker of the placement now. */
+    /** Whether the worker's bulk channel has space, so that encoding a chunk is worthwhile. */
     default boolean hasBulkRoom(final Placement placement) {
         return true;
     }
 
-    /** A chunk or a credit to the worker of the placement, apart from small messages. */
+    /** Sends a chunk or credit on the bulk channel, which is separate from small messages. */
     default boolean sendBulk(
             final Placement placement, final DirectBuffer message, final int length) {
         return false;
     }
 
-    /** Lets the view wrap as much of the payload as there is so far, from its start. */
+    /** Wraps {@code view} around the part of the payload that is available so far. */
     default void viewPayload(final Object attachment, final DirectBuffer view) {}
 
-    /** The result of a call that wants a stream begins; once, before its parts. */
+    /** Reports the start of a streamed result, once, before its first part. */
     default void resultBegins(
             final Object attachment, final String contentType, final int version) {}
 
-    /** Its next bytes, valid during the call. May start and cancel calls. */
+    /** Delivers the next part, valid only during this callback, which may start or cancel calls. */
     default void resultPart(
             final Object attachment,
             final DirectBuffer buffer,
             final int offset,
             final int length) {}
 
-    /** Bytes of those parts that still wait for their reader. */
+    /** Returns how many delivered bytes the caller has not read yet, for flow control. */
     default int resultUnread(final Object attachment) {
         return 0;
     }

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * How a payload leaves: in a Run, in an OpenRun, or in chunks after that (rule 42). Until its last
- * chunk has left, a call has certainly not run.
+ * Sends a payload in a Run, in an OpenRun, or in chunks after an OpenRun (rule 42). A call cannot
+ * have run until its last chunk has been sent.
  */
 final class Uploads {
-    /** Small messages have their turn after so many chunks. */
+    /** Limits the chunks sent in one poll, so that they do not delay small messages. */
     private static final int CHUNKS_PER_POLL = 2;
 
     private static final byte[] EMPTY = new byte[0];
@@ -44,7 +44,7 @@ final class Uploads {
         return wakeNs;
     }
 
-    /** Sends the placement in the slot as its worker can read it. @return whether it left. */
+    /** Sends the slot's call in a format that its worker supports. Returns whether it was sent. */
     boolean sendRun(final RequestSlot slot) {
         final Call call = slot.call;
         final int version = call.request.fitsRun() ? 1 : output.versionOf(slot.placement);
@@ -85,7 +85,7 @@ final class Uploads {
         }
     }
 
-    /** The run in the slot has begun, so the worker lacks nothing. */
+    /** Stops the upload: the run has started, so the worker has the whole payload. */
     void onBegun(final RequestSlot slot) {
         underWay.remove(slot.upload);
     }

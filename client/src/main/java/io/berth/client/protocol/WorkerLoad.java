@@ -10,9 +10,7 @@ final class WorkerLoad {
     private long available;
     private long demand;
 
-    /**
-     * @param newAvailable 0 if the worker reports no load.
-     */
+    /** Stores the worker's figures. {@code newAvailable} is 0 if it does not report its load. */
     void update(final long newAvailable, final long newDemand) {
         available = newAvailable;
         demand = newDemand;
@@ -22,9 +20,7 @@ final class WorkerLoad {
         demand += share;
     }
 
-    /**
-     * How much longer a computation takes there, in thousandths. An unknown load counts as none.
-     */
+    /** Returns the expected slowdown of a run in thousandths; none if the load is unknown. */
     int slowdown() {
         return available == 0 ? CpuLoad.ONE : CpuLoad.slowdown(demand, available);
     }

@@ -15,7 +15,7 @@ import io.berth.wire.ResultAttributes;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
-/** Reads what workers say. */
+/** Validates and dispatches the messages that workers send to the client. */
 final class WorkerMessages {
     private final ClientCore core;
     private final ResponseHandler responses;
@@ -37,9 +37,7 @@ final class WorkerMessages {
         this.responses = responses;
     }
 
-    /**
-     * @return whether the message is sound.
-     */
+    /** Handles one message. Returns false if it is malformed. */
     boolean read(final long nowNs, final DirectBuffer buffer, final int offset, final int length) {
         switch (structure.templateOf(buffer, offset, length)) {
             case ResultDecoder.TEMPLATE_ID -> {
@@ -96,7 +94,7 @@ final class WorkerMessages {
     private boolean onResult(
             final long nowNs, final long transferred, final ResultAttributes attributes) {
         if (!isWhole(result)) {
-            return false; // the worker keeps it: the repeated Run fetches it again
+            return false; // the worker keeps the result, and the resent Run fetches it again
         }
         final RequestSlot slot =
                 responses.findRun(result.requestSlot(), result.sequence(), result.token());
