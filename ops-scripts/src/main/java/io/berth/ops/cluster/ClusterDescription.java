@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param nodeHosts for each node its address.
  * @param workerHosts for each worker its address.
  */
-record ClusterDescription(
+public record ClusterDescription(
         String id,
         Path sharedMemory,
         String profile,
@@ -77,7 +77,7 @@ record ClusterDescription(
     }
 
     /** Returns this cluster with its last nodes removed, or with nodes added on free ports. */
-    ClusterDescription withNodes(final int count) {
+    public ClusterDescription withNodes(final int count) {
         final int kept = Math.min(count, nodePorts.size());
         final List<List<Integer>> ports = new ArrayList<>(nodePorts.subList(0, kept));
         final List<String> hosts = new ArrayList<>(nodeHosts.subList(0, kept));
@@ -114,7 +114,7 @@ record ClusterDescription(
     }
 
     /** A new cluster takes no place that something has: it would be deleted with the cluster. */
-    static void requireNothingOf(final Path directory, final List<String> names) {
+    public static void requireNothingOf(final Path directory, final List<String> names) {
         for (final String name : names) {
             if (Files.exists(directory.resolve(name))) {
                 throw new UserError(
@@ -125,11 +125,11 @@ record ClusterDescription(
         }
     }
 
-    static boolean isIn(final Path directory) {
+    public static boolean isIn(final Path directory) {
         return Files.isRegularFile(directory.resolve(FILE));
     }
 
-    static ClusterDescription read(final Path directory) {
+    public static ClusterDescription read(final Path directory) {
         final Path file = directory.resolve(FILE);
         final Properties properties = new Properties();
         try (InputStream in = Files.newInputStream(file)) {
@@ -156,11 +156,11 @@ record ClusterDescription(
         }
     }
 
-    static void remove(final Path directory) throws IOException {
+    public static void remove(final Path directory) throws IOException {
         Files.deleteIfExists(directory.resolve(FILE));
     }
 
-    void write(final Path directory) throws IOException {
+    public void write(final Path directory) throws IOException {
         final Properties properties = new Properties();
         properties.setProperty("id", id);
         properties.setProperty("shared.memory", sharedMemory.toString());

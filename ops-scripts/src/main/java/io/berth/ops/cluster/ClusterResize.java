@@ -56,7 +56,7 @@ public final class ClusterResize {
     }
 
     /** Deletes what resizes have left in the directory of a cluster that is deleted. */
-    static void deleteRemains(final Path directory) {
+    public static void deleteRemains(final Path directory) {
         IoUtil.delete(directory.resolve(TRANSFER).toFile(), true);
         IoUtil.delete(directory.resolve(LOCK).toFile(), true);
         for (int node = 0; node < MOST_NODES; node++) {

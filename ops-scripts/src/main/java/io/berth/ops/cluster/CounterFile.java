@@ -49,15 +49,15 @@ public record CounterFile(
                     AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID,
                     AeronCounters.CLUSTER_CLUSTERED_SERVICE_ERROR_COUNT_TYPE_ID);
 
-    static final CounterFile NONE = new CounterFile(-1, 0, Map.of(), Map.of(), 0, 0);
+    public static final CounterFile NONE = new CounterFile(-1, 0, Map.of(), Map.of(), 0, 0);
 
     /** The counters that a node has told; nothing is known of its process. */
-    static CounterFile of(final NodeReport report) {
+    public static CounterFile of(final NodeReport report) {
         return new CounterFile(-1, 0, report.byLabel(), report.byType(), 0, 0);
     }
 
     /** The counters of a process; no counter where it does not run or has none yet. */
-    static CounterFile of(final LocalProcess process) {
+    public static CounterFile of(final LocalProcess process) {
         return read(process).orElse(NONE);
     }
 

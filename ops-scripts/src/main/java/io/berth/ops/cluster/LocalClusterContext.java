@@ -329,7 +329,7 @@ public final class LocalClusterContext {
      * Takes what was not given from the cluster that is in the directory. @throws UserError when
      * other numbers of nodes or workers were given.
      */
-    void takeUp(final ClusterDescription stored) {
+    public void takeUp(final ClusterDescription stored) {
         final int storedNodes = stored.nodePorts().size();
         final int storedWorkers = stored.workerPorts().size();
         if (given.contains(NODES) && nodes != storedNodes

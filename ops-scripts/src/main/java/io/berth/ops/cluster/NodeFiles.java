@@ -20,7 +20,7 @@ import org.agrona.IoUtil;
  * The files of a stopped node that make up its state: the log of its consensus module, the archive
  * and the code of functions, without marks and links that say that somebody works in them.
  */
-final class NodeFiles {
+public final class NodeFiles {
     private static final List<String> PARTS = List.of("cluster", "archive");
     private static final List<String> WITH_CODE =
             List.of("cluster", "archive", CodeStore.DIRECTORY);
@@ -29,7 +29,7 @@ final class NodeFiles {
 
     private NodeFiles() {}
 
-    static Path data(final LocalProcess node) {
+    public static Path data(final LocalProcess node) {
         return node.directory().resolve("data");
     }
 

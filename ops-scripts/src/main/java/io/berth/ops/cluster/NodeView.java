@@ -49,7 +49,7 @@ public record NodeView(
 
     private static final String[] ROLES = {"FOLLOWER", "CANDIDATE", LEADER};
 
-    static NodeView of(final int node, final boolean running, final CounterFile counters) {
+    public static NodeView of(final int node, final boolean running, final CounterFile counters) {
         return new NodeView(
                 node,
                 running,

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The properties files of a local cluster's processes. Addresses and directories are the cluster's;
  * of the settings, those that were given are written, and what a file has otherwise stays.
  */
-final class ProcessSettings {
+public final class ProcessSettings {
     static final String PROFILE = "berth.profile";
     static final String FAILOVER_PROFILE = "berth.failover.profile";
     static final String WORKER_MEMORY = "berth.worker.memory.mb";
@@ -36,7 +36,7 @@ final class ProcessSettings {
     private final Map<Path, Map<String, String>> files = new LinkedHashMap<>();
     private final TreeSet<String> changes = new TreeSet<>();
 
-    ProcessSettings(
+    public ProcessSettings(
             final LocalCluster cluster,
             final ClusterDescription description,
             final LocalClusterContext context)
@@ -96,7 +96,7 @@ final class ProcessSettings {
         return new ArrayList<>(changes);
     }
 
-    void write() throws IOException {
+    public void write() throws IOException {
         for (final Map.Entry<Path, Map<String, String>> file : files.entrySet()) {
             PropertiesFile.update(file.getKey(), file.getValue());
         }

@@ -21,7 +21,7 @@ public final class PropertiesFile {
     private PropertiesFile() {}
 
     /** What a file has; nothing where there is none. */
-    static Map<String, String> read(final Path file) throws IOException {
+    public static Map<String, String> read(final Path file) throws IOException {
         return new TreeMap<>(
                 Files.isRegularFile(file)
                         ? SettingsFile.read(lines(file), warning -> {})
@@ -29,7 +29,8 @@ public final class PropertiesFile {
     }
 
     /** Makes a file anew. */
-    static void write(final Path file, final Map<String, String> properties) throws IOException {
+    public static void write(final Path file, final Map<String, String> properties)
+            throws IOException {
         DurableFiles.createDirectories(file.getParent());
         DurableFiles.write(file, properties.entrySet().stream().map(PropertiesFile::line).toList());
     }
