@@ -1,5 +1,6 @@
 package io.berth.ops.cluster;
 
+import io.berth.ops.local.CounterFile;
 import io.berth.ops.output.Errors;
 import io.berth.placement.CellOverview;
 import java.io.IOException;

@@ -7,6 +7,8 @@ import io.berth.node.NodeRepair;
 import io.berth.node.disk.Recovery;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalProcess;
 import io.berth.ops.output.Errors;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -2,6 +2,8 @@ package io.berth.ops.cluster;
 
 import io.berth.node.NodeControl;
 import io.berth.ops.Await;
+import io.berth.ops.local.CounterFile;
+import io.berth.ops.local.LocalCluster;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -4,6 +4,8 @@ import io.berth.client.CellEpochInfo;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalProcess;
 import io.berth.ops.output.Errors;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.berth.ops.cluster;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
+import io.berth.ops.local.LocalProcess;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;

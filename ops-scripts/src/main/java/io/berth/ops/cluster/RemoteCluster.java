@@ -10,6 +10,7 @@ import io.berth.node.RestartMode;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
+import io.berth.ops.local.CounterFile;
 import io.berth.ops.output.Errors;
 import io.berth.placement.CellOverview;
 import io.berth.wire.Identity;

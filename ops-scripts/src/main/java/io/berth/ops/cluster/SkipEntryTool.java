@@ -10,6 +10,8 @@ import io.berth.node.SkipProperty;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalProcess;
 import io.berth.ops.output.Errors;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package io.berth.ops.cluster;
 
+import io.berth.ops.local.CounterFile;
+import io.berth.ops.local.LocalProcess;
+
 /**
  * What the counters of a node say about the newest entry that it left out (rule 32).
  *

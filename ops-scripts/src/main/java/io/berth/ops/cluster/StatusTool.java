@@ -6,6 +6,8 @@ import io.berth.node.NodeRepair;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.cell.WorkerList;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalProcess;
 import io.berth.ops.output.TextTable;
 import java.io.PrintStream;
 import java.time.Duration;

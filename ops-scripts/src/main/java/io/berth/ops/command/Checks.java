@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.ops.UserError;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.Signal;
 import io.berth.wire.Drafts;
 import java.io.PrintStream;
 import java.nio.file.Path;

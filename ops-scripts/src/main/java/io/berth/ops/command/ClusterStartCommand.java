@@ -1,12 +1,12 @@
 package io.berth.ops.command;
 
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.ClusterStarter;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.LocalKeys;
-import io.berth.ops.cluster.LocalProcess;
-import io.berth.ops.cluster.Supervisor;
+import io.berth.ops.local.ClusterStarter;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.LocalKeys;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.Supervisor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

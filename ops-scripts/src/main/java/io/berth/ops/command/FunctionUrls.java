@@ -6,7 +6,7 @@ import io.berth.front.http.LambdaError;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.local.LocalCluster;
 import io.berth.wire.Qualifier;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeStartException;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cluster.LocalFrontEnds;
+import io.berth.ops.local.LocalFrontEnds;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;

@@ -2,8 +2,8 @@ package io.berth.ops.command;
 
 import io.berth.ops.UserError;
 import io.berth.ops.cluster.ClusterResize;
-import io.berth.ops.cluster.LocalCluster;
 import io.berth.ops.cluster.NodeHost;
+import io.berth.ops.local.LocalCluster;
 import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine.Mixin;

@@ -14,7 +14,7 @@ import io.berth.client.InvokeOptions;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import java.nio.charset.StandardCharsets;

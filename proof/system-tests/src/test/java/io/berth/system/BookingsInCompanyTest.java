@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.client.BerthClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.Signal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

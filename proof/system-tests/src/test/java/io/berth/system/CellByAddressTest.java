@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.code.CodeKey;
 import io.berth.ops.Await;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.Signal;
-import io.berth.ops.cluster.Supervisor;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.Signal;
+import io.berth.ops.local.Supervisor;
 import io.berth.transport.FreePorts;
 import io.berth.wire.Identity;
 import java.io.File;

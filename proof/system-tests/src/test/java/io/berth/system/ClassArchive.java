@@ -1,8 +1,8 @@
 package io.berth.system;
 
-import io.berth.ops.cluster.ClusterStarter;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.ClusterStarter;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

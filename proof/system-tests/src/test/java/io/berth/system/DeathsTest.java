@@ -2,8 +2,8 @@ package io.berth.system;
 
 import static io.berth.system.DrillAssert.assertPasses;
 
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.Signal;
 import io.berth.proof.drill.NodeDrills;
 import io.berth.proof.drill.WorkerDrills;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.berth.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.local.LocalCluster;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillReport;
 import io.berth.proof.harness.DrillRunner;

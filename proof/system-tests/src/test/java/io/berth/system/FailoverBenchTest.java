@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.Signal;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.failover.FailoverBench;
 import io.berth.proof.failover.FailoverReport;

@@ -13,7 +13,7 @@ import io.berth.client.FunctionVersions;
 import io.berth.client.PolicyInfo;
 import io.berth.front.http.Json;
 import io.berth.ops.BerthCommand;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.system.lambda.LambdaCell;
 import io.berth.wire.Qualifier;

@@ -2,11 +2,11 @@ package io.berth.system;
 
 import io.berth.client.FunctionSettings;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cluster.ClusterStarter;
-import io.berth.ops.cluster.KeyFiles;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.ops.cluster.SnapshotTool;
+import io.berth.ops.local.ClusterStarter;
+import io.berth.ops.local.KeyFiles;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.transport.FreePorts;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.InvocationResult;
 import io.berth.ops.BerthCommand;
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.ProcessPlaces;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.ProcessPlaces;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.CellStatus;
 import io.berth.client.InvocationResult;
-import io.berth.ops.cluster.LocalProcess;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.Signal;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

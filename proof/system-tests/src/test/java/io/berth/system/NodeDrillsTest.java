@@ -2,8 +2,8 @@ package io.berth.system;
 
 import static io.berth.system.DrillAssert.assertPasses;
 
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.Signal;
 import io.berth.proof.drill.NodeDrills;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;

@@ -12,7 +12,7 @@ import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.EndReason;
 import io.berth.code.FunctionRuntime;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.drill.WorkerDrills;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.Harness;

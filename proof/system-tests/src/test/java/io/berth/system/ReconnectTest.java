@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.driver.MediaDriver;
 import io.berth.client.WorkerInfo;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;
 import io.berth.schemas.protocol.EndedDecoder;

@@ -1,6 +1,6 @@
 package io.berth.system;
 
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

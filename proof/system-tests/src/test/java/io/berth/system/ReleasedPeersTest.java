@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.InvokeOptions;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.LocalKeys;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.LocalKeys;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.wire.CallAttributes;
 import java.io.IOException;

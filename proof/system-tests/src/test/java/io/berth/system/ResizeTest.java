@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.ops.Await;
-import io.berth.ops.cluster.ClusterStarter;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.LocalKeys;
-import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.local.ClusterStarter;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.LocalKeys;
+import io.berth.ops.local.LocalProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

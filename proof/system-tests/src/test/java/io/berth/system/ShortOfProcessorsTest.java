@@ -2,10 +2,10 @@ package io.berth.system;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.cluster.ClusterStarter;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.local.ClusterStarter;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.LocalProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

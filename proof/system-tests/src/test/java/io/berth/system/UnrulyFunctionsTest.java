@@ -17,7 +17,7 @@ import io.berth.isolation.IsolationSettings;
 import io.berth.isolation.Launchers;
 import io.berth.isolation.Protection;
 import io.berth.ops.Await;
-import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.local.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

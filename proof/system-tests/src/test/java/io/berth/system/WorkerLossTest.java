@@ -2,7 +2,7 @@ package io.berth.system;
 
 import static io.berth.system.DrillAssert.assertPasses;
 
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.drill.ClientDrills;
 import io.berth.proof.drill.WorkerDrills;
 import io.berth.proof.harness.DrillSettings;

@@ -4,7 +4,7 @@ import io.berth.client.CellStatus;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
-import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.local.LocalProcess;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.front.Wrk;
 import io.berth.proof.harness.Harness;

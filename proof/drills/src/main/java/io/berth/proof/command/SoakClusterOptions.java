@@ -1,7 +1,7 @@
 package io.berth.proof.command;
 
-import io.berth.ops.cluster.LocalClusterContext;
 import io.berth.ops.command.Checks;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.failover.FailoverSettings;
 import io.berth.proof.soak.SoakSettings;
 import java.nio.file.Path;

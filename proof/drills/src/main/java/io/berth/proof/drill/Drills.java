@@ -1,7 +1,7 @@
 package io.berth.proof.drill;
 
 import io.berth.ops.UserError;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.Signal;
 import io.berth.proof.disk.CorruptionDrill;
 import io.berth.proof.disk.PowerLossDrill;
 import io.berth.proof.harness.Drill;

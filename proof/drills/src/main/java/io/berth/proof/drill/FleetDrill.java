@@ -2,10 +2,10 @@ package io.berth.proof.drill;
 
 import io.berth.client.WorkerInfo;
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalProcess;
 import io.berth.ops.cluster.NodeView;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.Signal;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillContext;

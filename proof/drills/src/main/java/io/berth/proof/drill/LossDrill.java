@@ -1,7 +1,7 @@
 package io.berth.proof.drill;
 
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.DrillLoad;

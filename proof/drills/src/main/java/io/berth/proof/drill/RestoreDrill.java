@@ -6,7 +6,7 @@ import io.berth.ops.CheckFailed;
 import io.berth.ops.cluster.ClusterBackup;
 import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.cluster.EpochTool;
-import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.local.LocalCluster;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.DrillLoad;

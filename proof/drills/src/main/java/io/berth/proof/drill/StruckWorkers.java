@@ -2,7 +2,7 @@ package io.berth.proof.drill;
 
 import io.berth.client.InvocationInfo;
 import io.berth.client.WorkerInfo;
-import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.DrillLoad;
 import io.berth.proof.harness.Harness;

@@ -1,8 +1,8 @@
 package io.berth.proof.drill;
 
 import io.berth.ops.Await;
-import io.berth.ops.cluster.LocalProcess;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.DrillLoad;

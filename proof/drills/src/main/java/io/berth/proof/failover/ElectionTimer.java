@@ -2,8 +2,8 @@ package io.berth.proof.failover;
 
 import io.aeron.cluster.ElectionState;
 import io.berth.config.BackgroundThread;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.NodeProbe;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.NodeProbe;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

@@ -1,7 +1,7 @@
 package io.berth.proof.failover;
 
 import io.berth.client.FunctionSettings;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.SandboxCount;

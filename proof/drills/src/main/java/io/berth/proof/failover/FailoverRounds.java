@@ -1,8 +1,8 @@
 package io.berth.proof.failover;
 
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalProcess;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.load.BackgroundLoad;
 import io.berth.proof.load.PlacementGap;

@@ -1,6 +1,6 @@
 package io.berth.proof.failover;
 
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.Signal;
 import io.berth.wire.Drafts;
 import java.nio.file.Path;
 import java.time.Duration;

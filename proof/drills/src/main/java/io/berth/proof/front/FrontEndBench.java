@@ -14,7 +14,7 @@ import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.watch.ProcFiles;
 import io.berth.transport.FreePorts;

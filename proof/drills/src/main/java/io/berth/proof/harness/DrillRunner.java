@@ -1,7 +1,7 @@
 package io.berth.proof.harness;
 
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.local.LocalCluster;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

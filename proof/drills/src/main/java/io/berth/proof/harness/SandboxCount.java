@@ -1,10 +1,10 @@
 package io.berth.proof.harness;
 
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.CounterFile;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalProcess;
-import io.berth.ops.cluster.ProcessIdentity;
+import io.berth.ops.local.CounterFile;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.ProcessIdentity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -7,7 +7,7 @@ import io.berth.node.BerthNode;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cluster.ClusterStarter;
+import io.berth.ops.local.ClusterStarter;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.schemas.protocol.SandboxKind;

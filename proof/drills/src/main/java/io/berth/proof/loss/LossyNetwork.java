@@ -1,8 +1,8 @@
 package io.berth.proof.loss;
 
 import io.aeron.driver.Configuration;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package io.berth.proof.overload;
 
 import io.berth.client.CellStatus;
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.watch.ProcFiles;

@@ -1,6 +1,6 @@
 package io.berth.proof.partition;
 
-import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.local.LocalCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.berth.proof.partition;
 
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.ProcessPlaces;
+import io.berth.ops.local.ProcessPlaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.berth.proof.partition;
 
-import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.local.LocalCluster;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillClientProcess;
 import io.berth.proof.harness.DrillContext;

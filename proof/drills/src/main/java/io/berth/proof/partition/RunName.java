@@ -1,6 +1,6 @@
 package io.berth.proof.partition;
 
-import io.berth.ops.cluster.ProcessIdentity;
+import io.berth.ops.local.ProcessIdentity;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -10,7 +10,7 @@ import io.berth.client.InvokeClientContext;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.code.FunctionRuntime;
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.watch.ProcFiles;
 import io.berth.worker.process.ProcessSettings;

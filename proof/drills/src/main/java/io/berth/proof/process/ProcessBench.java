@@ -8,7 +8,7 @@ import io.berth.client.InvocationResult;
 import io.berth.code.FunctionRuntime;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.latency.EmptyHandler;

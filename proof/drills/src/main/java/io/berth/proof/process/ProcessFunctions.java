@@ -11,7 +11,7 @@ import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
 import io.berth.code.SourceTree;
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.LocalCluster;
+import io.berth.ops.local.LocalCluster;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.FunctionJar;
 import java.io.IOException;

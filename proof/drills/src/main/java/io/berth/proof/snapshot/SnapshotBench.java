@@ -2,7 +2,7 @@ package io.berth.proof.snapshot;
 
 import io.aeron.AeronCounters;
 import io.berth.ops.CheckFailed;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.load.BackgroundLoad;
 import io.berth.proof.load.CallLog;

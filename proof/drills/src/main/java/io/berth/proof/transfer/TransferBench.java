@@ -1,8 +1,8 @@
 package io.berth.proof.transfer;
 
 import io.berth.bench.Target;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.schemas.protocol.SandboxKind;

@@ -1,6 +1,6 @@
 package io.berth.proof.watch;
 
-import io.berth.ops.cluster.CounterFile;
+import io.berth.ops.local.CounterFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

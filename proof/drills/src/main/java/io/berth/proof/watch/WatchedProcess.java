@@ -1,8 +1,8 @@
 package io.berth.proof.watch;
 
-import io.berth.ops.cluster.CounterFile;
-import io.berth.ops.cluster.LocalProcess;
-import io.berth.ops.cluster.ProcessIdentity;
+import io.berth.ops.local.CounterFile;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.ProcessIdentity;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;

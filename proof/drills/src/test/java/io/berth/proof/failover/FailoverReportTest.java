@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Soundness;
 import io.berth.proof.load.LoadCall;
 import io.berth.proof.load.LoadTally;

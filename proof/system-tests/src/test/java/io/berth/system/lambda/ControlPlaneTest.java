@@ -15,7 +15,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.front.http.Json;
 import io.berth.ops.Await;
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.wire.Route;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

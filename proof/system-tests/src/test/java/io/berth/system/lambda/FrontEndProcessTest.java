@@ -3,9 +3,9 @@ package io.berth.system.lambda;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.LocalProcess;
-import io.berth.ops.cluster.Signal;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Harness;
 import io.berth.system.Said;
 import io.berth.transport.FreePorts;

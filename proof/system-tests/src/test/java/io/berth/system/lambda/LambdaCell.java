@@ -1,11 +1,11 @@
 package io.berth.system.lambda;
 
 import io.berth.front.access.AccessKey;
-import io.berth.ops.cluster.ClusterStarter;
-import io.berth.ops.cluster.LocalCluster;
-import io.berth.ops.cluster.LocalClusterContext;
-import io.berth.ops.cluster.LocalKeys;
-import io.berth.ops.cluster.LocalProcess;
+import io.berth.ops.local.ClusterStarter;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.LocalKeys;
+import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.Harness;
 import java.net.URI;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;

@@ -3,7 +3,7 @@ package io.berth.system.lambda;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.cluster.LocalClusterContext;
+import io.berth.ops.local.LocalClusterContext;
 import io.berth.system.Installed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

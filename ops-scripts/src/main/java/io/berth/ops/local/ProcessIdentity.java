@@ -1,4 +1,4 @@
-package io.berth.ops.cluster;
+package io.berth.ops.local;
 
 import java.io.File;
 import java.io.IOException;

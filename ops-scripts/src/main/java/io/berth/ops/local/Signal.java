@@ -1,4 +1,4 @@
-package io.berth.ops.cluster;
+package io.berth.ops.local;
 
 import java.io.IOException;
 import java.util.Optional;

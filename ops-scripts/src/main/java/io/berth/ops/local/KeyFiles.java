@@ -1,4 +1,4 @@
-package io.berth.ops.cluster;
+package io.berth.ops.local;
 
 import io.berth.wire.KeyFile;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.berth.ops.cluster;
+package io.berth.ops.local;
 
 import io.berth.worker.history.History;
 import io.berth.worker.history.HistoryDirectory;

@@ -1,9 +1,10 @@
-package io.berth.ops.cluster;
+package io.berth.ops.local;
 
 import io.aeron.AeronCounters;
 import io.aeron.CncFileDescriptor;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
+import io.berth.ops.cluster.NodeView;
 import java.nio.MappedByteBuffer;
 import java.util.Arrays;
 import org.agrona.IoUtil;

@@ -1,4 +1,4 @@
-package io.berth.ops.cluster;
+package io.berth.ops.local;
 
 import io.berth.front.BerthFrontEnd;
 import io.berth.node.LocalControl;
@@ -6,6 +6,11 @@ import io.berth.node.NodeControl;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
+import io.berth.ops.cluster.ClusterNodes;
+import io.berth.ops.cluster.ClusterResize;
+import io.berth.ops.cluster.NodeFiles;
+import io.berth.ops.cluster.NodeView;
+import io.berth.ops.cluster.PropertiesFile;
 import io.berth.ops.output.Errors;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.FreePorts;

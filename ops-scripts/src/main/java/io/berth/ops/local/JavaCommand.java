@@ -1,4 +1,4 @@
-package io.berth.ops.cluster;
+package io.berth.ops.local;
 
 import io.berth.config.JdkAccess;
 import java.io.File;

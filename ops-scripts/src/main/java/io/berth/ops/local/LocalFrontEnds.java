@@ -1,4 +1,4 @@
-package io.berth.ops.cluster;
+package io.berth.ops.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,6 +11,7 @@ import io.berth.metrics.HttpAddress;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
+import io.berth.ops.cluster.PropertiesFile;
 import io.berth.ops.output.Errors;
 import io.berth.transport.FreePorts;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.berth.ops.cluster;
+package io.berth.ops.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
