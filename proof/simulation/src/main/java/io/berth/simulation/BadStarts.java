@@ -1,14 +1,15 @@
 package io.berth.simulation;
 
 /** One worker whose starts nearly all fail or hang, one function likewise, or neither. */
-final class BadStarts extends RunScript {
+public final class BadStarts extends RunScript {
     private final String worker;
     private final String function;
     private final int failsPerMille;
     private final int hangsPerMille;
     private boolean healed;
 
-    BadStarts(final SimulationRandom random, final int workers, final FunctionCatalog functions) {
+    public BadStarts(
+            final SimulationRandom random, final int workers, final FunctionCatalog functions) {
         worker = random.perMille(400) ? "worker-" + random.below(workers) : "";
         function =
                 random.perMille(300)

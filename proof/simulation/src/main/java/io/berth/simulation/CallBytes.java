@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Payloads and results in which every byte tells whose it is and where it belongs: the number of
  * the call, a second word, then a pattern of both.
  */
-final class CallBytes {
+public final class CallBytes {
     static final int HEAD = 2 * Long.BYTES;
 
     private CallBytes() {}
@@ -28,7 +28,7 @@ final class CallBytes {
         return bytes.capacity() < HEAD ? 0 : bytes.getLong(Long.BYTES);
     }
 
-    static boolean areOf(final long number, final DirectBuffer bytes) {
+    public static boolean areOf(final long number, final DirectBuffer bytes) {
         return of(number, wordOf(bytes), bytes.capacity()).compareTo(bytes) == 0;
     }
 }

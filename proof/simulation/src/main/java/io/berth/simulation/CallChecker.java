@@ -42,12 +42,12 @@ public final class CallChecker {
         this.answers = answers;
     }
 
-    int size() {
+    public int size() {
         return calls.size();
     }
 
     /** Calls that ended in this way. */
-    long count(final ClientEnd end) {
+    public long count(final ClientEnd end) {
         return calls.values().stream().filter(call -> call.end == end).count();
     }
 

@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
  * Stands outside the heart and sees everything: every entry, every output, every act of a worker,
  * every end.
  */
-final class Checker implements EntryObserver {
+public final class Checker implements EntryObserver {
     private final World world;
     private final CellChecker cell;
     private final KnownLimits limits;
@@ -40,7 +40,7 @@ final class Checker implements EntryObserver {
     private RestoreChecker restored;
     private boolean ignoresTheLog;
 
-    Checker(final World world) {
+    public Checker(final World world) {
         this.world = world;
         cell = new CellChecker(world.time::nowNs);
         limits = cell.limits;
@@ -58,40 +58,40 @@ final class Checker implements EntryObserver {
         twin = new Twin(world.coverage::add);
     }
 
-    CallChecker calls() {
+    public CallChecker calls() {
         return cell.calls();
     }
 
     /** The state after the last entry. */
-    StateView state() {
+    public StateView state() {
         return state;
     }
 
-    long entries() {
+    public long entries() {
         return entries;
     }
 
     /** What is provisioned and not there although there is room, or null. */
-    String missing() {
+    public String missing() {
         return restored == null ? keep.missing(state) : null;
     }
 
     /** What the balancer has wrong about the CPUs of an idle worker, or null. */
-    String loadError() {
+    public String loadError() {
         return load.lastingError(state);
     }
 
-    long begun() {
+    public long begun() {
         return cell.workerEvents.begunCount();
     }
 
     /** Runs under bookings that had begun one before. */
-    long booked() {
+    public long booked() {
         return cell.workerEvents.bookedCount();
     }
 
     /** From now on entries are not checked: the log is no longer the one that was seen. */
-    void ignoreTheLog() {
+    public void ignoreTheLog() {
         ignoresTheLog = true;
     }
 
@@ -100,7 +100,7 @@ final class Checker implements EntryObserver {
      * here on what holds over all lives is checked, and what workers and callers see; the checkers
      * of the log, which know the ids of the first life, are left out.
      */
-    void restored(final int epoch) {
+    public void restored(final int epoch) {
         final Set<Long> former = restored == null ? placedTokens : restored.allTokens();
         restored = new RestoreChecker(world, epoch, former);
         state = StateView.EMPTY;
@@ -108,7 +108,7 @@ final class Checker implements EntryObserver {
     }
 
     /** Whether the state ever went back. */
-    boolean wasRestored() {
+    public boolean wasRestored() {
         return restored != null;
     }
 
@@ -252,7 +252,7 @@ final class Checker implements EntryObserver {
 
     // ---- workers
 
-    void onBegin(final SimulatedWorker worker, final SandboxRun run) {
+    public void onBegin(final SimulatedWorker worker, final SandboxRun run) {
         world.coverage.onBegin(run);
         check(() -> checkBegin(worker, run));
     }
@@ -289,20 +289,20 @@ final class Checker implements EntryObserver {
         }
     }
 
-    void onSaid(final SimulatedWorker worker, final DirectBuffer message) {
+    public void onSaid(final SimulatedWorker worker, final DirectBuffer message) {
         check(() -> cell.onSaid(worker, message));
     }
 
-    void onSent(final SimulatedWorker worker, final DirectBuffer message) {
+    public void onSent(final SimulatedWorker worker, final DirectBuffer message) {
         check(() -> load.onSent(worker, message));
     }
 
-    void onAnswered(final SimulatedWorker worker, final DirectBuffer message) {
+    public void onAnswered(final SimulatedWorker worker, final DirectBuffer message) {
         cell.workerEvents.onAnswer(message);
         check(() -> refusals.onAnswer(worker, message));
     }
 
-    void onWorkerTurn(final SimulatedWorker worker) {
+    public void onWorkerTurn(final SimulatedWorker worker) {
         check(() -> checkTurn(worker));
     }
 
@@ -320,11 +320,11 @@ final class Checker implements EntryObserver {
 
     // ---- callers
 
-    void onCall(final SimulatedCall call) {
+    public void onCall(final SimulatedCall call) {
         check(() -> cell.calls.onCall(call));
     }
 
-    void onCallEnded(final SimulatedCall call, final CallOutcome outcome) {
+    public void onCallEnded(final SimulatedCall call, final CallOutcome outcome) {
         check(() -> cell.calls.onEnded(call, outcome));
     }
 }

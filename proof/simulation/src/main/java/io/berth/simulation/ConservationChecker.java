@@ -8,16 +8,16 @@ import org.agrona.collections.LongHashSet;
  * CPU, which the twin and {@link LoadChecker} judge. What the state machine says of itself is a
  * check of its own.
  */
-final class ConservationChecker {
+public final class ConservationChecker {
     private final KnownLimits limits;
     private final KnownFleet fleet;
 
-    ConservationChecker(final KnownLimits limits, final KnownFleet fleet) {
+    public ConservationChecker(final KnownLimits limits, final KnownFleet fleet) {
         this.limits = limits;
         this.fleet = fleet;
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         if (!step.before().isAtRest() || !step.after().isAtRest()) {
             return;
         }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Counts bookings, decisions by load and commands of operators, so that a summary shows what was
  * put to the test.
  */
-final class Coverage implements EntryObserver {
+public final class Coverage implements EntryObserver {
     private record Command(long workerId, long number) {}
 
     private final Map<String, Long> commands = new HashMap<>();
@@ -55,11 +55,11 @@ final class Coverage implements EntryObserver {
         return new Command(output.number("workerId"), output.number("commandNumber"));
     }
 
-    void onBegin(final SandboxRun run) {
+    public void onBegin(final SandboxRun run) {
         runs += run.number > 0 ? 1 : 0;
     }
 
-    void add(final LoadEvent event) {
+    public void add(final LoadEvent event) {
         load.merge(event, 1L, Long::sum);
     }
 

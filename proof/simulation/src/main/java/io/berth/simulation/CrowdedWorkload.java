@@ -17,12 +17,12 @@ final class CrowdedWorkload extends FullWorkload {
     }
 
     @Override
-    CellSettings cell() {
+    public CellSettings cell() {
         return cell(TENANT_CONCURRENCY, 2_048, (int) random.between(16, 100));
     }
 
     @Override
-    PolicySettings policy() {
+    public PolicySettings policy() {
         return super.policy()
                 .with(
                         draft -> {
@@ -34,13 +34,13 @@ final class CrowdedWorkload extends FullWorkload {
     }
 
     @Override
-    TenantLimits tenant() {
+    public TenantLimits tenant() {
         return new TenantLimits(
                 TENANT_CONCURRENCY + random.below(100), (int) random.between(1, 5), 100_000);
     }
 
     @Override
-    FunctionSettings function(final String name) {
+    public FunctionSettings function(final String name) {
         final FunctionSettings settings =
                 new FunctionSettings(
                         FunctionCatalog.tenantOf(name),
@@ -57,7 +57,7 @@ final class CrowdedWorkload extends FullWorkload {
     }
 
     @Override
-    Shape worker(final int number) {
+    public Shape worker(final int number) {
         return number < 2
                 ? new Shape(4_096, (int) random.between(200, 500), "")
                 : super.worker(number);

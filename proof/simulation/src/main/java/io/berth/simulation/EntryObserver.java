@@ -3,7 +3,7 @@ package io.berth.simulation;
 import java.util.List;
 
 /** Sees every entry of the log with what the heart said to it, right after it was applied. */
-interface EntryObserver {
+public interface EntryObserver {
     /**
      * @param entry the calls that make the entry, as they were sent.
      * @param outputs what the heart said, in order.

@@ -24,12 +24,12 @@ class FullWorkload extends Workload {
     }
 
     @Override
-    boolean isTouched() {
+    public boolean isTouched() {
         return true;
     }
 
     @Override
-    PolicySettings policy() {
+    public PolicySettings policy() {
         final boolean tight = random.perMille(400);
         return new PolicySettings(
                 random.perMille(600) ? PlacementPolicy.HYBRID : PlacementPolicy.LEAST_LOADED,
@@ -52,7 +52,7 @@ class FullWorkload extends Workload {
     }
 
     @Override
-    TenantLimits tenant() {
+    public TenantLimits tenant() {
         return new TenantLimits(
                 (int) random.between(0, 10),
                 (int) random.between(1, 5),
@@ -60,7 +60,7 @@ class FullWorkload extends Workload {
     }
 
     @Override
-    FunctionSettings function(final String name) {
+    public FunctionSettings function(final String name) {
         return with(
                 super.function(name),
                 random.perMille(700) ? 0 : (int) random.between(1, 4),
@@ -69,7 +69,7 @@ class FullWorkload extends Workload {
     }
 
     @Override
-    Shape worker(final int number) {
+    public Shape worker(final int number) {
         final Shape shape = super.worker(number);
         final String labels = random.perMille(350) ? "" : WORN.get(random.below(WORN.size()));
         return new Shape(shape.memoryMb(), shape.maxSandboxes(), labels);

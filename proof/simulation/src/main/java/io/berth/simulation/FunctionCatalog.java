@@ -3,8 +3,8 @@ package io.berth.simulation;
 import java.util.List;
 
 /** The functions that callers know, some of which may not exist at the moment. */
-final class FunctionCatalog {
-    static final int TENANTS = 3;
+public final class FunctionCatalog {
+    public static final int TENANTS = 3;
 
     private static final List<String> NAMES = List.of("f0", "f1", "f2", "f3", "f4", "f5", "f6");
 
@@ -15,11 +15,11 @@ final class FunctionCatalog {
         this.isSkewed = isSkewed;
     }
 
-    static String tenantOf(final String function) {
+    public static String tenantOf(final String function) {
         return "t" + (function.charAt(1) - '0') % TENANTS;
     }
 
-    List<String> names() {
+    public List<String> names() {
         return NAMES;
     }
 

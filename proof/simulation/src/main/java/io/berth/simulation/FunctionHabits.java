@@ -6,34 +6,34 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** How the calls of each function divide their time between computing and waiting. */
-final class FunctionHabits {
+public final class FunctionHabits {
     /**
      * @param computing the thousandths of a call that need a CPU.
      * @param runNs the usual duration of a call on a free core; 0 if the {@link RunScript} decides.
      */
-    record Habit(int computing, long runNs) {}
+    public record Habit(int computing, long runNs) {}
 
     private static final int[] COMPUTING = {0, 50, 500, 1_000, 1_000, 1_000};
 
     private final Map<String, Habit> habits = new HashMap<>();
     private final boolean isSaturated;
 
-    FunctionHabits(final World world) {
+    public FunctionHabits(final World world) {
         isSaturated = world.settings.isSaturated();
         final SimulationRandom random = world.random("habits");
         world.functions.names().forEach(name -> change(name, random));
     }
 
     /** All versions of a function behave alike. */
-    Habit of(final String function) {
+    public Habit of(final String function) {
         return habits.get(function.split(":")[0]);
     }
 
-    void set(final String function, final Habit habit) {
+    public void set(final String function, final Habit habit) {
         habits.put(function, habit);
     }
 
-    void change(final String function, final SimulationRandom random) {
+    public void change(final String function, final SimulationRandom random) {
         final long longestNs = random.perMille(850) ? 120 * MS : 900 * MS;
         set(
                 function,

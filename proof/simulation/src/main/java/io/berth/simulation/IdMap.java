@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
  *
  * @param <V> what has an id.
  */
-final class IdMap<V> extends AbstractMap<Long, V> {
+public final class IdMap<V> extends AbstractMap<Long, V> {
     private final List<V> values;
     private final long[] ids;
 
@@ -22,7 +22,7 @@ final class IdMap<V> extends AbstractMap<Long, V> {
     private final int[] table;
 
     /** Of two with the same id the later is found: it is for the checkers to say what is wrong. */
-    IdMap(final List<V> values, final ToLongFunction<V> idOf) {
+    public IdMap(final List<V> values, final ToLongFunction<V> idOf) {
         this.values = values;
         ids = new long[values.size()];
         table = new int[4 * Integer.highestOneBit(ids.length + 1)];

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Which workers operators have taken out of use, and what each worker said of itself. */
-final class KnownFleet {
+public final class KnownFleet {
     private static final int ENTRIES_OF_A_SWEEP = 64;
 
     /**
@@ -31,7 +31,7 @@ final class KnownFleet {
 
     private final Set<Long> saidDraining = new HashSet<>();
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         reported.replaceAll((incarnation, left) -> left - 1);
         reported.values().removeIf(left -> left < 0);
         final Call command = step.command();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** What operators were told is in force: functions, limits and the policy (rule 38). */
-final class KnownLimits {
+public final class KnownLimits {
     /** One function as it is, or was when it was deleted. */
     static final class Function {
         /** Of a published version: 0 until the state machine has named it. */
@@ -83,7 +83,7 @@ final class KnownLimits {
     }
 
     /** A tenant's limits. */
-    record Tenant(long concurrencyLimit, int weight, long maxQueued) {}
+    public record Tenant(long concurrencyLimit, int weight, long maxQueued) {}
 
     private final Map<Long, Function> functions = new HashMap<>();
     private final Map<String, Long> ids = new HashMap<>();
@@ -91,7 +91,7 @@ final class KnownLimits {
     private CellSettings cell;
     private PolicySettings policy;
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         final Call result = step.adminResult();
         if (result != null && step.isDone()) {
             onDone(step.command(), result);
@@ -243,7 +243,7 @@ final class KnownLimits {
         return function(functionId).settings.tenant();
     }
 
-    Tenant tenant(final String name) {
+    public Tenant tenant(final String name) {
         final Tenant tenant = tenants.get(name);
         return tenant != null ? tenant : new Tenant(cell.tenantConcurrency(), 1, Long.MAX_VALUE);
     }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  *     empty.
  */
 public record LiveLoad(Map<Long, Cpu> workers, Map<Long, Wait> waits) {
-    static final LiveLoad NONE = new LiveLoad(Map.of(), Map.of());
+    public static final LiveLoad NONE = new LiveLoad(Map.of(), Map.of());
 
     /** The last report of a worker, and the three parts of the demand on it, in millicores. */
     public record Cpu(int available, boolean isFaulty, long calls, long bookings, long starts) {}

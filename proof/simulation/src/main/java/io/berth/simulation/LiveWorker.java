@@ -13,12 +13,12 @@ public record LiveWorker(
         int usedMb,
         int maxSandboxes,
         int sandboxes) {
-    boolean isActive() {
+    public boolean isActive() {
         return state == WorkerState.ACTIVE;
     }
 
     /** Its sandboxes count as allocated: it takes new work, or may again. */
-    boolean isInUse() {
+    public boolean isInUse() {
         return state == WorkerState.ACTIVE || state == WorkerState.DISCONNECTED;
     }
 }

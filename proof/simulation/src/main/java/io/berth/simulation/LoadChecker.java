@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
  * The promises about load that hold whatever is reported, also in seeds without the twin: reports
  * are rare, a faulty worker is spared, no wait for CPU outlasts a stall, and no error lasts.
  */
-final class LoadChecker {
+public final class LoadChecker {
     private record Report(long workerId, long registrationEpoch, long sentNs) {}
 
     /** What bounds the averages of a function, and when it last made progress. */
@@ -41,7 +41,7 @@ final class LoadChecker {
     }
 
     /** Returns null for anything but a pulse with load. */
-    static ReportedLoad loadOf(final Call command) {
+    public static ReportedLoad loadOf(final Call command) {
         return command.has("load") ? command.argument("load") : null;
     }
 

@@ -12,7 +12,7 @@ public enum Mix {
     SCARCE;
 
     /** Most seeds are FULL. */
-    static Mix of(final long seed) {
+    public static Mix of(final long seed) {
         return switch ((int) Long.remainderUnsigned(seed, 8)) {
             case 3 -> CROWDED;
             case 6 -> SCARCE;
@@ -20,7 +20,7 @@ public enum Mix {
         };
     }
 
-    Workload workload(final SimulationRandom random) {
+    public Workload workload(final SimulationRandom random) {
         return switch (this) {
             case PLAIN -> new Workload(random);
             case FULL -> new FullWorkload(random);
@@ -29,7 +29,7 @@ public enum Mix {
         };
     }
 
-    RunScript script(
+    public RunScript script(
             final SimulationRandom random, final int workers, final FunctionCatalog functions) {
         return switch (this) {
             case PLAIN -> new RunScript();

@@ -19,7 +19,7 @@ public record OpenInvocation(
         return state == InvocationState.QUEUED;
     }
 
-    RequestKey request() {
+    public RequestKey request() {
         return new RequestKey(clientId, requestSlot, sequence);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
  * Which of a tenant's functions gets a slot that several of them could use: the one whose best
  * class waits for longest. Who is first within a function is the naive twin's to know.
  */
-final class OrderChecker {
+public final class OrderChecker {
     /** An invocation that waits, or has waited. */
     private record Arrival(long number, long functionId, int priority) {
         private boolean isBefore(final Arrival other) {
@@ -30,11 +30,11 @@ final class OrderChecker {
 
     private long number;
 
-    OrderChecker(final KnownLimits limits) {
+    public OrderChecker(final KnownLimits limits) {
         this.limits = limits;
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         if (step.is("invoke")) {
             onInvoke(step);
         }

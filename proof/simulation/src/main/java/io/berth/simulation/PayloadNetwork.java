@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * it breaks, what is on its way is lost, or comes late, after and between messages of the next
  * connection; what is sent until that one stands is refused or lost.
  */
-final class PayloadNetwork {
+public final class PayloadNetwork {
     /** One direction of a connection. */
     private static final class Lane {
         private final SimulationRandom random;
@@ -99,7 +99,7 @@ final class PayloadNetwork {
     }
 
     /** From now on every message to this process takes at least this long. */
-    void delayTo(final String name, final long delayNs) {
+    public void delayTo(final String name, final long delayNs) {
         delaysNs.put(name, delayNs);
     }
 

@@ -12,7 +12,7 @@ import java.util.Set;
  * the same entries: what it says and its digests must be the same after every entry. A restart of
  * all nodes loads the last snapshot and plays the log since.
  */
-final class ReplicatedHeart {
+public final class ReplicatedHeart {
     private static final int COPY_PER_MILLE = 8;
 
     /** The same after an entry that leaves a sweep or a report half done. */
@@ -215,7 +215,7 @@ final class ReplicatedHeart {
     }
 
     /** The cell epoch in force. */
-    int cellEpoch() {
+    public int cellEpoch() {
         return first.machine().cellEpoch();
     }
 

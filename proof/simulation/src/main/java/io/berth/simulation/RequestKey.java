@@ -1,8 +1,9 @@
 package io.berth.simulation;
 
 /** What names one request (rule 12). */
-record RequestKey(long clientId, int requestSlot, long sequence) implements Comparable<RequestKey> {
-    static RequestKey of(final Call call) {
+public record RequestKey(long clientId, int requestSlot, long sequence)
+        implements Comparable<RequestKey> {
+    public static RequestKey of(final Call call) {
         return new RequestKey(
                 call.number("clientId"), (int) call.number("requestSlot"), call.number("sequence"));
     }

@@ -4,7 +4,7 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 /** How long starts and runs take and how they end: at random, unless a scenario says otherwise. */
-class RunScript {
+public class RunScript {
     /** Never ends by itself. */
     static final long ENDLESS = Long.MAX_VALUE;
 

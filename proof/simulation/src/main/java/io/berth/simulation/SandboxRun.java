@@ -11,11 +11,11 @@ public final class SandboxRun {
     public final long token;
 
     /** Under a booking, from 1; 0: the placement is for one run. */
-    final long number;
+    public final long number;
 
-    final long invocationId;
-    final long functionId;
-    final long callNumber;
+    public final long invocationId;
+    public final long functionId;
+    public final long callNumber;
 
     /** It has been told to end. */
     public boolean interrupted;

@@ -9,18 +9,18 @@ import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
 
 /** Short calls, with limits and queues so generous that CPUs are short before they are. */
-final class SaturatedWorkload extends FullWorkload {
-    SaturatedWorkload(final SimulationRandom random) {
+public final class SaturatedWorkload extends FullWorkload {
+    public SaturatedWorkload(final SimulationRandom random) {
         super(random);
     }
 
     @Override
-    CellSettings cell() {
+    public CellSettings cell() {
         return cell(64, 256, (int) random.between(1, 8)).with(s -> s.maxInvocations = 512);
     }
 
     @Override
-    PolicySettings policy() {
+    public PolicySettings policy() {
         final PolicySettings policy = super.policy();
         return random.perMille(200)
                 ? policy
@@ -32,7 +32,7 @@ final class SaturatedWorkload extends FullWorkload {
     }
 
     @Override
-    TenantLimits tenant() {
+    public TenantLimits tenant() {
         return new TenantLimits(
                 (int) random.between(8, 64),
                 (int) random.between(1, 5),
@@ -40,7 +40,7 @@ final class SaturatedWorkload extends FullWorkload {
     }
 
     @Override
-    FunctionSettings function(final String name) {
+    public FunctionSettings function(final String name) {
         final FunctionSettings settings =
                 new FunctionSettings(
                         FunctionCatalog.tenantOf(name),
@@ -63,7 +63,7 @@ final class SaturatedWorkload extends FullWorkload {
     }
 
     @Override
-    Shape worker(final int number) {
+    public Shape worker(final int number) {
         final Shape shape = super.worker(number);
         return new Shape(
                 shape.memoryMb(),

@@ -25,13 +25,13 @@ final class ScarceWorkload extends Workload {
     }
 
     @Override
-    CellSettings cell() {
+    public CellSettings cell() {
         final CellSettings c = cell(1_000, 64, 16);
         return c.with(s -> s.maxInvocations = 512);
     }
 
     @Override
-    PolicySettings policy() {
+    public PolicySettings policy() {
         return super.policy()
                 .with(
                         draft -> {
@@ -45,12 +45,12 @@ final class ScarceWorkload extends Workload {
 
     /** Tenants in turn; each keeps its weight. */
     @Override
-    TenantLimits tenant() {
+    public TenantLimits tenant() {
         return new TenantLimits(1_000, weights[next++ % weights.length], 100_000);
     }
 
     @Override
-    FunctionSettings function(final String name) {
+    public FunctionSettings function(final String name) {
         return new FunctionSettings(
                 FunctionCatalog.tenantOf(name),
                 name,
@@ -66,12 +66,12 @@ final class ScarceWorkload extends Workload {
 
     /** Shares are not promised where start slots are short. */
     @Override
-    FunctionSettings withAnyKind(final FunctionSettings settings) {
+    public FunctionSettings withAnyKind(final FunctionSettings settings) {
         return settings;
     }
 
     @Override
-    Shape worker(final int number) {
+    public Shape worker(final int number) {
         return new Shape((int) random.between(300, 800), 64, "");
     }
 }

@@ -3,7 +3,7 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 
 /** Every start is good, every run returns soon. */
-final class ShortRuns extends RunScript {
+public final class ShortRuns extends RunScript {
     @Override
     Start start(final SimulationRandom random, final String worker, final String function) {
         return Start.GOOD;

@@ -14,9 +14,9 @@ public final class SimulatedCall {
     public final long number;
 
     final String client;
-    final String function;
-    final boolean safeToRepeat;
-    final Transfer transfer;
+    public final String function;
+    public final boolean safeToRepeat;
+    public final Transfer transfer;
 
     /** Bytes of its payload that its caller has so far. */
     int available;
@@ -29,16 +29,16 @@ public final class SimulatedCall {
     private DirectBuffer payload;
 
     /** True time by which it must have ended, if its client lives. */
-    long dueNs;
+    public long dueNs;
 
     /** Given by the protocol. */
     public long callId;
 
     /** How often the function has begun for it. */
-    int begins;
+    public int begins;
 
     /** Its client died before it ended. */
-    boolean abandoned;
+    public boolean abandoned;
 
     /** Token under which its payload left last, and the run number under a booking. */
     long recordedToken;
@@ -46,8 +46,8 @@ public final class SimulatedCall {
     long recordedRun;
 
     public boolean cancelled;
-    ClientEnd end;
-    EndReason reason;
+    public ClientEnd end;
+    public EndReason reason;
 
     public SimulatedCall(
             final long number,
@@ -65,7 +65,7 @@ public final class SimulatedCall {
         this.dueNs = dueNs;
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return end == null && !abandoned;
     }
 
@@ -78,7 +78,7 @@ public final class SimulatedCall {
     }
 
     /** What its caller has got of a function that returned. */
-    DirectBuffer resultOf(final CallOutcome outcome) {
+    public DirectBuffer resultOf(final CallOutcome outcome) {
         return transfer.isStream()
                 ? new UnsafeBuffer(stream, 0, streamed)
                 : new UnsafeBuffer(outcome.resultBytes());

@@ -21,7 +21,7 @@ import org.agrona.DirectBuffer;
  * answer is lost when its leader died, late when the old leader got it out, or dropped by the
  * outbox (rule 30).
  */
-final class SimulatedCluster {
+public final class SimulatedCluster {
     /**
      * Where the clocks of the leaders count from, so that an offset never makes a negative
      * timestamp.
@@ -89,7 +89,7 @@ final class SimulatedCluster {
     }
 
     /** Holds messages like this back, with what follows them on their session. */
-    void holdBack(final Predicate<List<Call>> messages, final long delayNs) {
+    public void holdBack(final Predicate<List<Call>> messages, final long delayNs) {
         heldBack = messages;
         heldBackNs = delayNs;
     }

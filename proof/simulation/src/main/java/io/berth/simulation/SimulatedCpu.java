@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
  * The CPUs of one life of a worker. Everything that computes shares equally what other programs
  * leave, and gets one core at most. Amounts of CPU are in millicores.
  */
-final class SimulatedCpu {
+public final class SimulatedCpu {
     /** What a sandbox has used since it was last sampled. */
     record Sample(long sandboxId, long cpuNs, long waitNs, boolean isStart) {}
 
@@ -45,7 +45,7 @@ final class SimulatedCpu {
     private static final int[] SPEEDS = {400, 700, 1_000, 1_000, 1_000, 1_500};
     private static final int USUAL_SPEED = 1_000;
 
-    int cores;
+    public int cores;
     int speed;
 
     /** Whether a fault of the host fails every start of a process. */
@@ -67,7 +67,7 @@ final class SimulatedCpu {
         speed = SPEEDS[random.below(SPEEDS.length)];
     }
 
-    int available() {
+    public int available() {
         return Math.max(cores / 10, cores - takenByOthers);
     }
 

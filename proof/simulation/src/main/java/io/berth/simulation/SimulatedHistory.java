@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * What clients and workers record, as their processes do, and the checker that drills use: it knows
  * nothing of the log but which limits operators have set.
  */
-final class SimulatedHistory {
+public final class SimulatedHistory {
     private static final AnswerReason[] REASONS = new AnswerReason[EndReason.values().length];
 
     static {
@@ -71,7 +71,7 @@ final class SimulatedHistory {
     }
 
     /** Operators have been told what is in force. */
-    void onStep(final Step step, final KnownLimits limits) {
+    public void onStep(final Step step, final KnownLimits limits) {
         final Call result = step.adminResult();
         if (result == null || !step.isDone()) {
             return;
@@ -97,7 +97,7 @@ final class SimulatedHistory {
     }
 
     /** The state went back: which limits it has is not known any more. */
-    void restored() {
+    public void restored() {
         tenants.forEach(key -> operator.limit(LimitKind.TENANT, key, key, -1, LimitPhase.IN_FORCE));
         functions.forEach((id, tenant) -> reservation(id, tenant, -1));
     }

@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A process with a monotonic clock of its own, a cluster session that it opens again when it is
  * lost, and a life that may stall, crash and begin again.
  */
-abstract class SimulatedProcess implements SimulatedSession.Owner {
+public abstract class SimulatedProcess implements SimulatedSession.Owner {
     /**
      * Faster or slower than true time by at most this, in millionths; the lease leaves 1 % (rule
      * 24).
@@ -82,15 +82,15 @@ abstract class SimulatedProcess implements SimulatedSession.Owner {
     }
 
     /** What this process reads from its monotonic clock. */
-    final long localNowNs() {
+    public final long localNowNs() {
         return clockOffsetNs + time.nowNs() + time.nowNs() / 1_000_000 * driftPpm;
     }
 
-    final boolean isRunning() {
+    public final boolean isRunning() {
         return running;
     }
 
-    final boolean isStalled() {
+    public final boolean isStalled() {
         return stalledUntilNs >= 0;
     }
 
@@ -225,7 +225,7 @@ abstract class SimulatedProcess implements SimulatedSession.Owner {
     /**
      * The connection breaks; this end sees it at once, the log only at the time-out of the session.
      */
-    final void loseSessionUnnoticed() {
+    public final void loseSessionUnnoticed() {
         final SimulatedSession lost = session;
         lost.openForOwner = false;
         onSessionLost(lost);

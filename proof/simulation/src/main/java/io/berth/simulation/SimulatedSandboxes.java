@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * The sandboxes of one life of a worker: starts that take time or fail, runs that end, fail, last
  * too long or get stuck.
  */
-final class SimulatedSandboxes extends WorkerSandboxes {
+public final class SimulatedSandboxes extends WorkerSandboxes {
     private final World world;
     private final SimulatedWorker worker;
     private final SimulationRandom random;
@@ -29,7 +29,7 @@ final class SimulatedSandboxes extends WorkerSandboxes {
     }
 
     /** True if the sandbox is there and could run something now. */
-    boolean isReady(final long sandboxId) {
+    public boolean isReady(final long sandboxId) {
         final Sandbox sandbox = sandboxes.get(sandboxId);
         return sandbox != null && sandbox.ready;
     }
@@ -39,7 +39,7 @@ final class SimulatedSandboxes extends WorkerSandboxes {
     }
 
     /** What runs though its time limit has passed that long ago, or null. */
-    SandboxRun overdue(final long slackNs) {
+    public SandboxRun overdue(final long slackNs) {
         for (final SandboxRun run : runs()) {
             if (!run.interrupted && worker.localNowNs() - run.dueNs > slackNs) {
                 return run;
@@ -54,7 +54,7 @@ final class SimulatedSandboxes extends WorkerSandboxes {
     }
 
     /** True if the sandbox is there in any state, also while it is being stopped. */
-    boolean holds(final long sandboxId) {
+    public boolean holds(final long sandboxId) {
         return sandboxes.containsKey(sandboxId);
     }
 

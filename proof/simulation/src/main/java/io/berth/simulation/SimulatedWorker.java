@@ -19,7 +19,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A worker process: the real protocol class over simulated sandboxes. */
-final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, RunningWorker {
+public final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, RunningWorker {
     private static final String NETWORK = "10.0.";
     private static final int HOSTS = 250;
 
@@ -84,7 +84,7 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
     }
 
     @Override
-    protected boolean isRetired() {
+    public boolean isRetired() {
         return retired;
     }
 
@@ -92,7 +92,7 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
         return sandboxes.count() > 0;
     }
 
-    WorkerProtocol protocol() {
+    public WorkerProtocol protocol() {
         return protocol;
     }
 
@@ -111,17 +111,17 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
         return shape;
     }
 
-    SimulatedSandboxes sandboxes() {
+    public SimulatedSandboxes sandboxes() {
         return sandboxes;
     }
 
     /** The CPUs of this life; null in a simulation without CPUs. */
-    SimulatedCpu cpu() {
+    public SimulatedCpu cpu() {
         return cpu;
     }
 
     /** Null if this life reports no load. */
-    SimulatedMeter meter() {
+    public SimulatedMeter meter() {
         return meter;
     }
 
@@ -235,7 +235,7 @@ final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, Ru
      * Whether the payload of the run that begins is whole, under a placement that the balancer
      * made; that of a booking tells no length.
      */
-    boolean mayBelieveThePayload() {
+    public boolean mayBelieveThePayload() {
         final RunDecoder run = sandboxes.beginning;
         final long length = run.payloadLength();
         return (BookingMark.isBooking(length) || sandboxes.beginningLength == length)

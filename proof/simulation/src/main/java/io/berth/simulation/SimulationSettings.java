@@ -83,7 +83,7 @@ public record SimulationSettings(
     }
 
     /** In half of the seeds with CPUs and all commands, callers want more CPU than there is. */
-    boolean isSaturated() {
+    public boolean isSaturated() {
         return cpus && mix == Mix.FULL && seed % 3 == 1;
     }
 

@@ -24,7 +24,7 @@ public record StateView(
                     0, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), LiveLoad.NONE, true, null);
 
     /** Slots held in sandboxes of the function. */
-    int inFlight(final long functionId) {
+    public int inFlight(final long functionId) {
         int count = 0;
         for (final HeldSlot slot : held.values()) {
             count += slot.functionId() == functionId ? 1 : 0;
@@ -33,7 +33,7 @@ public record StateView(
     }
 
     /** Invocations of the function that wait. */
-    int queued(final long functionId) {
+    public int queued(final long functionId) {
         int count = 0;
         for (final OpenInvocation one : open.values()) {
             count += one.functionId() == functionId && one.isQueued() ? 1 : 0;

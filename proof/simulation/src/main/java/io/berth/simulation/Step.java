@@ -9,17 +9,17 @@ import java.util.List;
  * @param entry the calls that make the entry, as they were sent.
  * @param outputs what the heart said, in order.
  */
-record Step(List<Call> entry, List<Call> outputs, StateView before, StateView after) {
-    Call command() {
+public record Step(List<Call> entry, List<Call> outputs, StateView before, StateView after) {
+    public Call command() {
         return entry.get(0);
     }
 
-    boolean is(final String command) {
+    public boolean is(final String command) {
         return command().name().equals(command);
     }
 
     /** The outputs of this name, in order. */
-    List<Call> said(final String name) {
+    public List<Call> said(final String name) {
         final List<Call> named = new ArrayList<>();
         for (final Call output : outputs) {
             if (output.name().equals(name)) {
@@ -30,7 +30,7 @@ record Step(List<Call> entry, List<Call> outputs, StateView before, StateView af
     }
 
     /** What the operator was told of this command; null if nothing was. */
-    Call adminResult() {
+    public Call adminResult() {
         for (final Call output : outputs) {
             if (output.name().equals("adminResult")) {
                 return output;
@@ -40,17 +40,17 @@ record Step(List<Call> entry, List<Call> outputs, StateView before, StateView af
     }
 
     /** True if an operator's command was carried out. */
-    boolean isDone() {
+    public boolean isDone() {
         final Call result = adminResult();
         return result != null && reasonOf(result).equals("NONE");
     }
 
     /** Cluster time of the entry. */
-    long nowNs() {
+    public long nowNs() {
         return after.clusterTimeNs();
     }
 
-    static String reasonOf(final Call output) {
+    public static String reasonOf(final Call output) {
         return output.argument("reason").toString();
     }
 }

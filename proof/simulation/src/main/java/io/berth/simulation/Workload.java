@@ -8,35 +8,35 @@ import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
 
 /** Sizes, settings and limits, at random; this one without anything that needs a policy. */
-class Workload {
+public class Workload {
     /** What a worker says of itself. */
-    record Shape(int memoryMb, int maxSandboxes, String labels) {}
+    public record Shape(int memoryMb, int maxSandboxes, String labels) {}
 
     /** What an operator gives a tenant. */
-    record TenantLimits(int concurrency, int weight, int maxQueued) {}
+    public record TenantLimits(int concurrency, int weight, int maxQueued) {}
 
     protected SimulationRandom random;
 
-    Workload(final SimulationRandom random) {
+    public Workload(final SimulationRandom random) {
         this.random = random;
     }
 
     /** The same workload, which from now on draws from this. */
-    final Workload drawingFrom(final SimulationRandom other) {
+    public final Workload drawingFrom(final SimulationRandom other) {
         random = other;
         return this;
     }
 
     /** Whether operators touch workers and the policy. */
-    boolean isTouched() {
+    public boolean isTouched() {
         return false;
     }
 
-    CellSettings cell() {
+    public CellSettings cell() {
         return cell(8, random.perMille(200) ? 6 : 64, (int) random.between(1, 6));
     }
 
-    protected final CellSettings cell(
+    public final CellSettings cell(
             final int tenantConcurrency, final int maxSandboxes, final int maxStarts) {
         final CellSettings d =
                 CellSettings.defaults(random.nextLong(), random.nextLong(), random.nextLong());
@@ -56,17 +56,17 @@ class Workload {
     }
 
     /** A policy under which the limits of this workload are accepted. */
-    PolicySettings policy() {
+    public PolicySettings policy() {
         return PolicySettings.defaults((int) random.between(1, 4))
                 .with(draft -> draft.unreservedFloor = 0);
     }
 
-    TenantLimits tenant() {
+    public TenantLimits tenant() {
         return new TenantLimits((int) random.between(0, 8), 1, 100_000);
     }
 
     /** Settings at random, with limits that are often reached. */
-    FunctionSettings function(final String name) {
+    public FunctionSettings function(final String name) {
         return new FunctionSettings(
                 FunctionCatalog.tenantOf(name),
                 name,
@@ -83,7 +83,7 @@ class Workload {
     }
 
     /** The same with what this round adds. */
-    protected static FunctionSettings with(
+    public static FunctionSettings with(
             final FunctionSettings f,
             final int provisioned,
             final int scaleUpSize,
@@ -105,13 +105,13 @@ class Workload {
     }
 
     /** Most functions get a kind of sandbox whose start needs a CPU. */
-    FunctionSettings withAnyKind(final FunctionSettings f) {
+    public FunctionSettings withAnyKind(final FunctionSettings f) {
         return random.perMille(200)
                 ? f
                 : as(random.perMille(800) ? SandboxKind.PROCESS : SandboxKind.HANDLER, f);
     }
 
-    static FunctionSettings as(final SandboxKind kind, final FunctionSettings f) {
+    public static FunctionSettings as(final SandboxKind kind, final FunctionSettings f) {
         return new FunctionSettings(
                 f.tenant(),
                 f.name(),
@@ -129,7 +129,7 @@ class Workload {
     }
 
     /** What one life of this worker has. */
-    Shape worker(final int number) {
+    public Shape worker(final int number) {
         return new Shape((int) random.between(400, 1_600), (int) random.between(2, 8), "");
     }
 }

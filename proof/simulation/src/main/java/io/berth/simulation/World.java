@@ -8,22 +8,22 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Everything that exists in one simulation. */
-final class World {
-    final SimulationSettings settings;
-    final Tampering tampering;
+public final class World {
+    public final SimulationSettings settings;
+    public final Tampering tampering;
     final FaultCounts counts = new FaultCounts();
-    final Coverage coverage = new Coverage();
-    final VirtualTime time = new VirtualTime();
+    public final Coverage coverage = new Coverage();
+    public final VirtualTime time = new VirtualTime();
     final RecentLines trace;
-    final ReplicatedHeart heart;
-    final SimulatedCluster cluster;
-    final PayloadNetwork payloads;
+    public final ReplicatedHeart heart;
+    public final SimulatedCluster cluster;
+    public final PayloadNetwork payloads;
 
     final Wire wire;
 
-    final SimulatedHistory history;
+    public final SimulatedHistory history;
     final Checker checker;
-    final FunctionCatalog functions;
+    public final FunctionCatalog functions;
     final FunctionHabits habits;
     Workload workload;
     final SimulatedOperator operator;
@@ -31,7 +31,7 @@ final class World {
     final List<SimulatedClient> clients = new ArrayList<>();
 
     /** Every worker process there has been. */
-    final List<SimulatedWorker> workers = new ArrayList<>();
+    public final List<SimulatedWorker> workers = new ArrayList<>();
 
     private final List<SimulatedWorker> current = new ArrayList<>();
 
@@ -71,7 +71,7 @@ final class World {
     }
 
     /** A generator for one thing, that depends on nothing but the seed and its name. */
-    SimulationRandom random(final String stream) {
+    public SimulationRandom random(final String stream) {
         return SimulationRandom.of(settings.seed(), stream, 0);
     }
 
@@ -87,7 +87,7 @@ final class World {
     }
 
     /** The tenant that owns a function of the catalog. */
-    static String tenantOf(final String function) {
+    public static String tenantOf(final String function) {
         return FunctionCatalog.tenantOf(function);
     }
 
@@ -96,7 +96,7 @@ final class World {
     }
 
     /** The worker process behind a payload endpoint. */
-    SimulatedWorker workerAt(final String endpoint) {
+    public SimulatedWorker workerAt(final String endpoint) {
         return workers.get(SimulatedWorker.numberOf(endpoint));
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Violations of what operators are promised: the heart is told something else than was asked. */
-final class ContractTampering implements Tampering {
+public final class ContractTampering implements Tampering {
     private final UnaryOperator<Call> commands;
     private final UnaryOperator<Call> outputs;
 
@@ -68,7 +68,7 @@ final class ContractTampering implements Tampering {
                 call -> call.with("settings", change.apply(call.argument("settings"))));
     }
 
-    static Tampering ignoringReservations() {
+    public static Tampering ignoringReservations() {
         return ofFunctions(
                 s ->
                         with(

@@ -21,20 +21,20 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Entries made by hand, one cell with one function, for the tests of single checkers. */
-final class HandMadeLog {
-    static final long FUNCTION = 1;
-    static final long SESSION = 9;
-    static final long EPOCH = 1;
+public final class HandMadeLog {
+    public static final long FUNCTION = 1;
+    public static final long SESSION = 9;
+    public static final long EPOCH = 1;
 
-    final KnownLimits limits = new KnownLimits();
-    final KnownFleet fleet = new KnownFleet();
+    public final KnownLimits limits = new KnownLimits();
+    public final KnownFleet fleet = new KnownFleet();
 
     /** What the state holds after the next entry; changed by the test. */
-    final Map<Long, LiveWorker> workers = new LinkedHashMap<>();
+    public final Map<Long, LiveWorker> workers = new LinkedHashMap<>();
 
-    final Map<Long, HeldSlot> held = new LinkedHashMap<>();
+    public final Map<Long, HeldSlot> held = new LinkedHashMap<>();
 
-    final Map<Long, LiveSandbox> sandboxes = new LinkedHashMap<>();
+    public final Map<Long, LiveSandbox> sandboxes = new LinkedHashMap<>();
 
     private final CallRecorder<PlacementCommands> commands =
             new CallRecorder<>(PlacementCommands.class);
@@ -46,7 +46,7 @@ final class HandMadeLog {
     /**
      * @param checker made from what the log knows, and given each entry after them.
      */
-    HandMadeLog(final Function<HandMadeLog, Consumer<Step>> checker) {
+    public HandMadeLog(final Function<HandMadeLog, Consumer<Step>> checker) {
         this.checker = checker.apply(this);
         entry(
                 log -> log.receive(0, new InitialiseCell(1, 1, CellSettings.defaults(1, 2, 3))),
@@ -69,7 +69,7 @@ final class HandMadeLog {
     }
 
     /** A Hello of worker-0 that is welcome, under this id. */
-    void welcome(final long workerId, final long incarnation, final long lastEventSent) {
+    public void welcome(final long workerId, final long incarnation, final long lastEventSent) {
         workers.put(workerId, worker(workerId, incarnation, WorkerState.ACTIVE));
         entry(
                 log ->
@@ -111,17 +111,18 @@ final class HandMadeLog {
     }
 
     /** Nothing but time passes. */
-    void tick(final long durationNs) {
+    public void tick(final long durationNs) {
         pass(durationNs);
         entry(log -> log.timerFired(0, 1), said -> {});
     }
 
     /** The next entry comes that much later. */
-    void pass(final long durationNs) {
+    public void pass(final long durationNs) {
         nowNs += durationNs;
     }
 
-    void entry(final Consumer<PlacementCommands> command, final Consumer<PlacementOutput> answer) {
+    public void entry(
+            final Consumer<PlacementCommands> command, final Consumer<PlacementOutput> answer) {
         command.accept(commands.target());
         answer.accept(outputs.target());
         nowNs += SECOND / 10;

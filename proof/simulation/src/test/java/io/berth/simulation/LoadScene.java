@@ -61,17 +61,17 @@ final class LoadScene {
         world.workload =
                 new Workload(world.random("workload")) {
                     @Override
-                    CellSettings cell() {
+                    public CellSettings cell() {
                         return cell(100, 256, 16).with(s -> s.maxInvocations = 512);
                     }
 
                     @Override
-                    FunctionSettings function(final String name) {
+                    public FunctionSettings function(final String name) {
                         return settings(name, FunctionSettings.NONE_RESERVED, 1_000);
                     }
 
                     @Override
-                    Shape worker(final int number) {
+                    public Shape worker(final int number) {
                         return new Shape(4_096, sandboxesPerWorker, "");
                     }
                 };

@@ -8,14 +8,14 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Runs seeds with something planted until the check that is meant finds it. */
-final class PlantedViolation {
+public final class PlantedViolation {
     private static final int SEEDS = 60;
     private static final int ENTRIES = 2_000;
 
     private PlantedViolation() {}
 
     /** Some seed must fail, and for this reason; another check may be first in others. */
-    static void assertFound(final Supplier<Tampering> tampering, final String reason) {
+    public static void assertFound(final Supplier<Tampering> tampering, final String reason) {
         assertFound(tampering, reason, 1);
     }
 

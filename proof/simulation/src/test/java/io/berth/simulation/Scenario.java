@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A small world without random faults, in which a test makes one thing go wrong on purpose.
  * Everything is checked as always.
  */
-final class Scenario {
+public final class Scenario {
     static final String FUNCTION = "f0";
 
     private final Simulation simulation;
@@ -69,7 +69,7 @@ final class Scenario {
         return with(workers, runNs, Tampering.NONE);
     }
 
-    static Scenario with(final int workers, final long runNs, final Tampering tampering) {
+    public static Scenario with(final int workers, final long runNs, final Tampering tampering) {
         return new Scenario(quiet(1, workers), world -> {}, runNs, tampering);
     }
 
@@ -112,7 +112,7 @@ final class Scenario {
                 100);
     }
 
-    World world() {
+    public World world() {
         return world;
     }
 
@@ -120,28 +120,28 @@ final class Scenario {
         return world.clients.get(0);
     }
 
-    SimulatedWorker worker() {
+    public SimulatedWorker worker() {
         return world.workers.get(0);
     }
 
     /** Calls the function with 30 s to end, waiting allowed. */
-    SimulatedCall call() {
+    public SimulatedCall call() {
         return client().call(FUNCTION, 30 * SECOND, 0, true, false);
     }
 
     /** Calls once and waits for the end, so that a sandbox is warm. */
-    Scenario warm() {
+    public Scenario warm() {
         final SimulatedCall call = call();
         until(() -> !call.isOpen(), "the first call to end");
         pass(100 * MS);
         return this;
     }
 
-    void pass(final long durationNs) {
+    public void pass(final long durationNs) {
         simulation.pass(durationNs);
     }
 
-    void until(final BooleanSupplier condition, final String what) {
+    public void until(final BooleanSupplier condition, final String what) {
         simulation.until(condition, world.time.nowNs() + 90 * SECOND, what);
     }
 
@@ -161,7 +161,7 @@ final class Scenario {
     }
 
     /** Everything ends and nothing stays held. */
-    void finish() {
+    public void finish() {
         simulation.finish();
     }
 
@@ -171,7 +171,7 @@ final class Scenario {
     }
 
     /** Number of the first entry of this name from the given one on, or -1. */
-    int entryOf(final String name, final int from) {
+    public int entryOf(final String name, final int from) {
         for (int i = from; i < log.size(); i++) {
             if (log.get(i).get(0).name().equals(name)) {
                 return i;
@@ -180,7 +180,7 @@ final class Scenario {
         return -1;
     }
 
-    int entries() {
+    public int entries() {
         return log.size();
     }
 
