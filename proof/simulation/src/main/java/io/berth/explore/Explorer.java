@@ -238,7 +238,7 @@ public final class Explorer {
     }
 
     static String reasonOf(final Throwable failure) {
-        return failure instanceof io.berth.simulation.CheckFailure
+        return failure instanceof io.berth.simulation.check.CheckFailure
                 ? failure.getMessage()
                 : failure
                         + " at "

@@ -2,8 +2,8 @@ package io.berth.explore;
 
 import static io.berth.simulation.VirtualTime.SECOND;
 
-import io.berth.simulation.CheckFailure;
-import io.berth.simulation.StateView;
+import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.view.StateView;
 import java.util.List;
 
 /**

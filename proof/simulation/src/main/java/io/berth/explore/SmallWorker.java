@@ -3,11 +3,11 @@ package io.berth.explore;
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
-import io.berth.simulation.CheckFailure;
 import io.berth.simulation.RunningWorker;
 import io.berth.simulation.SandboxRun;
 import io.berth.simulation.Wire;
 import io.berth.simulation.WorkerSandboxes;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.WorkerOutput;
 import io.berth.worker.protocol.WorkerProtocol;

@@ -1,6 +1,7 @@
 package io.berth.simulation;
 
 import io.berth.placement.OperatorRequests;
+import io.berth.simulation.view.StateView;
 import io.berth.wire.BookingMark;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.simulation.view.StateView;
 import java.util.List;
 
 /** Sees every entry of the log with what the heart said to it, right after it was applied. */

@@ -3,6 +3,7 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
+import io.berth.simulation.workload.Mix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -3,8 +3,8 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
-import io.berth.simulation.FunctionHabits.Habit;
 import io.berth.simulation.SimulatedMeter.Mode;
+import io.berth.simulation.workload.FunctionHabits.Habit;
 import java.util.Objects;
 
 /**

@@ -3,6 +3,7 @@ package io.berth.simulation;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.snapshot.SnapshotLoader;
+import io.berth.simulation.check.CheckFailure;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;

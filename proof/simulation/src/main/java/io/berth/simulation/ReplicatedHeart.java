@@ -1,5 +1,8 @@
 package io.berth.simulation;
 
+import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.view.HeartView;
+import io.berth.simulation.view.StateView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

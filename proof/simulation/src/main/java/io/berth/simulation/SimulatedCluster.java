@@ -5,6 +5,7 @@ import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.simulation.check.LoadChecker;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

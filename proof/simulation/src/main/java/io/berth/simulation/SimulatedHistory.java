@@ -9,6 +9,8 @@ import io.berth.history.HistoryChecker;
 import io.berth.history.HistoryFeed;
 import io.berth.history.HistoryReport;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.check.KnownLimits;
 import io.berth.worker.history.AnswerReason;
 import io.berth.worker.history.CallEnd;
 import io.berth.worker.history.History;

@@ -35,6 +35,8 @@ import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.BookingMode;
+import io.berth.simulation.workload.Mix;
+import io.berth.simulation.workload.Workload;
 import io.berth.wire.PayloadLimits;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -4,6 +4,7 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.schemas.protocol.PeerVersionDecoder;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.wire.Downgrade;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -4,7 +4,8 @@ import static io.berth.simulation.VirtualTime.MS;
 
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.simulation.FunctionHabits.Habit;
+import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.workload.FunctionHabits.Habit;
 import io.berth.wire.PayloadLimits;
 import java.util.HashMap;
 import java.util.Map;

@@ -6,6 +6,7 @@ import static io.berth.simulation.VirtualTime.SECOND;
 import io.berth.history.HistoryFeed;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEnd;
+import io.berth.simulation.workload.Workload;
 import io.berth.wire.BookingMark;
 import io.berth.worker.WorkerRecorder;
 import io.berth.worker.history.SourceKind;

@@ -5,6 +5,10 @@ import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.schemas.protocol.SandboxState;
+import io.berth.simulation.check.CallChecker;
+import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.view.LiveSandbox;
+import io.berth.simulation.view.StateView;
 import java.util.function.BooleanSupplier;
 
 /**

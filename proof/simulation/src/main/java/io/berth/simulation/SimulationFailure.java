@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.simulation.check.CheckFailure;
 import java.util.List;
 
 /** A seed that does not hold: says what was found, where, and what happened last. */

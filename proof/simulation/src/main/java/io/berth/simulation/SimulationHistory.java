@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.simulation.workload.Mix;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

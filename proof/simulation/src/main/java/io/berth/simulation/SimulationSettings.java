@@ -1,5 +1,7 @@
 package io.berth.simulation;
 
+import io.berth.simulation.workload.Mix;
+
 /**
  * What a simulation is made of.
  *

@@ -14,6 +14,7 @@ import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementOutput;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.wire.KeyFile;
 import io.berth.wire.PlacementMac;
 import io.berth.wire.StructureCheck;

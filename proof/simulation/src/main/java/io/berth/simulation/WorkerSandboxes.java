@@ -3,6 +3,7 @@ package io.berth.simulation;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.wire.BookingMark;
 import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxRuntime;

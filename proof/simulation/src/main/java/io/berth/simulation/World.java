@@ -1,6 +1,10 @@
 package io.berth.simulation;
 
 import io.berth.schemas.protocol.PeerVersionDecoder;
+import io.berth.simulation.check.Checker;
+import io.berth.simulation.workload.FunctionHabits;
+import io.berth.simulation.workload.SaturatedWorkload;
+import io.berth.simulation.workload.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

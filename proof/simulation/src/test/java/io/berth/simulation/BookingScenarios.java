@@ -4,6 +4,7 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.client.protocol.Placement;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.wire.BookingMark;
 import java.util.Map;
 import java.util.TreeMap;

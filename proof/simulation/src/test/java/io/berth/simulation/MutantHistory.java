@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.twin.ModelRun;
 import java.util.function.UnaryOperator;
 

@@ -14,6 +14,8 @@ import io.berth.placement.WorkerRequests.WorkerEvents;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.workload.Workload;
 import io.berth.wire.Route;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.berth.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.berth.simulation.check.CheckFailure;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;

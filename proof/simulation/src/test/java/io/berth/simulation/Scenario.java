@@ -9,6 +9,7 @@ import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PlacedDecoder;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.simulation.workload.Mix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

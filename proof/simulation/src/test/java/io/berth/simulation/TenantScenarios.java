@@ -8,6 +8,7 @@ import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.simulation.workload.Workload;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;

@@ -7,6 +7,7 @@ import static io.berth.wire.PayloadLimits.WINDOW;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
+import io.berth.simulation.check.CheckFailure;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;

@@ -2,16 +2,16 @@ package io.berth.simulation.twin;
 
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.Call;
-import io.berth.simulation.CheckFailure;
-import io.berth.simulation.LiveSandbox;
-import io.berth.simulation.LiveTenant;
 import io.berth.simulation.LoadEvent;
-import io.berth.simulation.StateView;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
 import io.berth.simulation.twin.NaiveRecords.Request;
 import io.berth.simulation.twin.NaiveState.Limit;
+import io.berth.simulation.view.LiveSandbox;
+import io.berth.simulation.view.LiveTenant;
+import io.berth.simulation.view.StateView;
 import java.util.List;
 import java.util.Set;
 

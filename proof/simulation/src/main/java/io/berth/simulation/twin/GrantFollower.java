@@ -2,11 +2,11 @@ package io.berth.simulation.twin;
 
 import static io.berth.simulation.twin.Reconciler.check;
 
-import io.berth.simulation.HeldSlot;
 import io.berth.simulation.LoadEvent;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.view.HeldSlot;
 
 /** Follows the grants of the real one into the twin, if the rules allow them. */
 final class GrantFollower {

@@ -1,7 +1,7 @@
 package io.berth.simulation.twin;
 
 import io.berth.simulation.Call;
-import io.berth.simulation.CheckFailure;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.twin.NaiveRecords.Client;
 import io.berth.simulation.twin.NaiveRecords.Sweep;
 import io.berth.simulation.twin.NaiveRecords.Worker;

@@ -3,8 +3,8 @@ package io.berth.simulation.twin;
 import static io.berth.simulation.twin.LoadRules.CORE;
 
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.CheckFailure;
 import io.berth.simulation.LoadEvent;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;

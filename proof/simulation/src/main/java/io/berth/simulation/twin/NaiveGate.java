@@ -4,13 +4,13 @@ import static io.berth.simulation.twin.LoadRules.CORE;
 
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.CheckFailure;
-import io.berth.simulation.LiveLoad;
 import io.berth.simulation.LoadEvent;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
 import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.view.LiveLoad;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,13 +4,13 @@ import static io.berth.simulation.twin.LoadRules.CORE;
 
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.CheckFailure;
-import io.berth.simulation.LiveLoad;
 import io.berth.simulation.ReportedLoad;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Slot;
 import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.view.LiveLoad;
 import java.util.stream.Stream;
 
 /** The demand on each worker as rule 55 keeps it, and the terms that the other rules use. */

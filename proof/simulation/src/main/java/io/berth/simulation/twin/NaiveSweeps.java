@@ -1,13 +1,13 @@
 package io.berth.simulation.twin;
 
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.LiveSandbox;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
 import io.berth.simulation.twin.NaiveRecords.NaiveReport;
 import io.berth.simulation.twin.NaiveRecords.Slot;
 import io.berth.simulation.twin.NaiveRecords.Sweep;
 import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.view.LiveSandbox;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.berth.simulation.twin;
 
-import io.berth.simulation.CheckFailure;
-import io.berth.simulation.LiveSandbox;
+import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.view.LiveSandbox;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.berth.simulation.twin;
 
 import io.berth.simulation.Call;
-import io.berth.simulation.CheckFailure;
 import io.berth.simulation.LoadEvent;
-import io.berth.simulation.StateView;
+import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.view.StateView;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;

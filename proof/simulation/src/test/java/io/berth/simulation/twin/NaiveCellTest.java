@@ -6,10 +6,10 @@ import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.simulation.StateView;
 import io.berth.simulation.twin.NaiveRecords.Box;
 import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.view.StateView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,198 @@
+package io.berth.simulation.check;
+
+import static io.berth.simulation.VirtualTime.SECOND;
+
+import io.berth.client.protocol.CallOutcome;
+import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.EndReason;
+import io.berth.simulation.CallBytes;
+import io.berth.simulation.RequestKey;
+import io.berth.simulation.SandboxRun;
+import io.berth.simulation.SimulatedCall;
+import io.berth.simulation.VirtualTime;
+import io.berth.simulation.ends.ClientEndKind;
+import io.berth.simulation.ends.EndsTable;
+import io.berth.simulation.ends.LoggedEnd;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.agrona.DirectBuffer;
+
+/** What callers were told: each call ends once, in time, and its end is true. */
+public final class CallChecker {
+    private static final EndsTable ENDS = EndsTable.load();
+
+    /** A call may end this much after its deadline, for the turn in which its client sees it. */
+    private static final long SLACK_NS = SECOND;
+
+    /**
+     * @param run number under a booking, 0: it was not under one.
+     */
+    private record Told(
+            SimulatedCall call, RequestKey request, long run, ClientEnd end, EndReason reason) {}
+
+    private final LongSupplier nowNs;
+    private final AnswerChecker answers;
+    private final Map<Long, SimulatedCall> calls = new LinkedHashMap<>();
+    private final List<Told> told = new ArrayList<>();
+
+    /** By invocation, the call that began last for it: a request may serve another than its own. */
+    private final Map<Long, Long> served = new HashMap<>();
+
+    CallChecker(final LongSupplier nowNs, final AnswerChecker answers) {
+        this.nowNs = nowNs;
+        this.answers = answers;
+    }
+
+    public int size() {
+        return calls.size();
+    }
+
+    /** Calls that ended in this way. */
+    public long count(final ClientEnd end) {
+        return calls.values().stream().filter(call -> call.end == end).count();
+    }
+
+    /** A caller asks for something. */
+    public void onCall(final SimulatedCall call) {
+        calls.put(call.number, call);
+    }
+
+    /** The function begins for a call. */
+    void onBegin(final SandboxRun run) {
+        final SimulatedCall call = find(run.callNumber);
+        served.put(run.invocationId, run.callNumber);
+        call.begins++;
+        if (call.begins > 1 && !call.safeToRepeat) {
+            throw new CheckFailure(
+                    call + " begins " + call.begins + " times and is not safe to repeat");
+        }
+        if (call.end == ClientEnd.NOT_RUN) {
+            throw new CheckFailure(
+                    call + " begins after its caller was told NOT_RUN " + call.reason);
+        }
+    }
+
+    /** The call with this number. */
+    public SimulatedCall find(final long number) {
+        final SimulatedCall call = calls.get(number);
+        if (call == null) {
+            throw new CheckFailure("a payload of no call: " + number);
+        }
+        return call;
+    }
+
+    /** Those that have not ended. */
+    public List<SimulatedCall> open() {
+        return calls.values().stream().filter(SimulatedCall::isOpen).toList();
+    }
+
+    /** A caller is told how its call ended. */
+    public void onEnded(final SimulatedCall call, final CallOutcome outcome) {
+        if (call.end != null) {
+            throw new CheckFailure(call + " ends twice: " + call.end + " and " + outcome.end());
+        }
+        if (call.abandoned) {
+            throw new CheckFailure(call + " ends after its process died");
+        }
+        call.end = outcome.end();
+        call.reason = outcome.reason();
+        checkInTime(call);
+        checkTrue(call, outcome);
+        // The table speaks of the last request; UNKNOWN may come from an earlier one that was lost.
+        final boolean ofEarlier = call.end == ClientEnd.UNKNOWN && outcome.attempts() > 1;
+        if (outcome.sequence() != 0 && !ofEarlier) {
+            told.add(
+                    new Told(
+                            call,
+                            new RequestKey(
+                                    outcome.clientId(), outcome.requestSlot(), outcome.sequence()),
+                            outcome.run(),
+                            outcome.end(),
+                            outcome.reason()));
+        }
+    }
+
+    private void checkInTime(final SimulatedCall call) {
+        if (nowNs.getAsLong() > call.dueNs + SLACK_NS) {
+            throw new CheckFailure(
+                    call
+                            + " ends "
+                            + (nowNs.getAsLong() - call.dueNs) / VirtualTime.MS
+                            + "ms after its deadline");
+        }
+    }
+
+    private static void checkTrue(final SimulatedCall call, final CallOutcome outcome) {
+        if (call.end == null || call.reason == null) {
+            throw new CheckFailure(call + " ends without an end or a reason");
+        }
+        if (call.end == ClientEnd.NOT_RUN && call.begins > 0) {
+            throw new CheckFailure(call + " was told NOT_RUN " + call.reason + " and has begun");
+        }
+        if (call.end == ClientEnd.RAN && call.begins == 0) {
+            throw new CheckFailure(call + " was told RAN and never began");
+        }
+        if (call.end == ClientEnd.RAN && call.reason == EndReason.NONE) {
+            final DirectBuffer result = call.resultOf(outcome);
+            final boolean own =
+                    result.capacity() == call.transfer.resultLength()
+                            && CallBytes.areOf(call.number, result);
+            if (!own) {
+                throw new CheckFailure(call + " was given a result that is not its own");
+            }
+        }
+    }
+
+    /** Calls still open after their deadline. */
+    public void checkNoneOverdue() {
+        for (final SimulatedCall call : calls.values()) {
+            if (call.isOpen() && nowNs.getAsLong() > call.dueNs + SLACK_NS) {
+                throw new CheckFailure(
+                        call
+                                + " has not ended "
+                                + (nowNs.getAsLong() - call.dueNs) / VirtualTime.MS
+                                + "ms after its deadline");
+            }
+        }
+    }
+
+    /** At the very end: what callers were told against what the log has. */
+    public void checkAgainstLog() {
+        for (final Told one : told) {
+            final Long other = served.get(answers.invocationOf(one.request));
+            if (one.run > 0 || other != null && other != one.call.number) {
+                continue; // how a booking ended is no word of its runs, nor of who gave it up
+            }
+            final LoggedEnd logged = answers.endOf(one.request);
+            final ClientEndKind end = kindOf(one);
+            final boolean allowed = logged == LoggedEnd.OPEN || ENDS.allowed(end, logged);
+            if (!allowed) {
+                throw new CheckFailure(
+                        one.call
+                                + " was told "
+                                + one.end
+                                + " "
+                                + one.reason
+                                + " and the log has "
+                                + logged
+                                + " of "
+                                + one.request);
+            }
+        }
+    }
+
+    private static ClientEndKind kindOf(final Told one) {
+        return switch (one.end) {
+            case NOT_RUN -> ClientEndKind.NOT_RUN;
+            case UNKNOWN -> ClientEndKind.UNKNOWN;
+            case RAN ->
+                    one.reason == EndReason.NONE
+                            ? ClientEndKind.RAN_RESULT
+                            : ClientEndKind.RAN_ERROR;
+        };
+    }
+}

@@ -1,0 +1,214 @@
+package io.berth.simulation.check;
+
+import io.berth.placement.OperatorPages.FunctionDescription;
+import io.berth.placement.OperatorPages.InvocationDescription;
+import io.berth.placement.OperatorPages.TenantDescription;
+import io.berth.placement.OperatorPages.WorkerDescription;
+import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.simulation.Call;
+import io.berth.simulation.Step;
+import io.berth.simulation.view.LiveSandbox;
+import io.berth.simulation.view.LiveWorker;
+import io.berth.simulation.view.OpenInvocation;
+import io.berth.simulation.view.StateView;
+import io.berth.simulation.workload.Workload;
+import java.util.List;
+
+/** What operators are shown is what there is. */
+final class DescriptionChecker {
+    private final KnownLimits limits;
+    private final KnownFleet fleet;
+    private final ShownBookings bookings;
+
+    DescriptionChecker(final KnownLimits limits, final KnownFleet fleet) {
+        this.limits = limits;
+        this.fleet = fleet;
+        bookings = new ShownBookings(limits);
+    }
+
+    void onStep(final Step step) {
+        bookings.onStep(step);
+        for (final Call output : step.outputs()) {
+            switch (output.name()) {
+                case "functionPage" ->
+                        output.<List<FunctionDescription>>argument("items")
+                                .forEach(function -> onFunction(function, step));
+                case "workerPage" ->
+                        output.<List<WorkerDescription>>argument("items")
+                                .forEach(worker -> onWorker(worker, step));
+                case "tenantPage" -> {
+                    final List<TenantDescription> tenants = output.argument("items");
+                    tenants.forEach(tenant -> onTenant(tenant, step));
+                }
+                case "invocationPage" -> onInvocations(output, step);
+                case "policyReply" -> onPolicy(output);
+                default -> {}
+            }
+        }
+    }
+
+    private void onFunction(final FunctionDescription shown, final Step step) {
+        final KnownLimits.Function function = limits.function(shown.functionId());
+        check(isSame(function.settings(), shown.settings()), shown, function.settings());
+        check(function.version() == shown.version(), shown, function.version());
+        between(
+                shown.inFlight(),
+                step.before().inFlight(function.id),
+                step.after().inFlight(function.id),
+                shown);
+        between(
+                shown.queued(),
+                step.before().queued(function.id),
+                step.after().queued(function.id),
+                shown);
+        if (step.before().isAtRest() && step.after().isAtRest()) {
+            checkProvisioned(shown, function, step);
+        }
+    }
+
+    /** Sweeps under way may still be counting what is on a worker that is back. */
+    private void checkProvisioned(
+            final FunctionDescription shown, final KnownLimits.Function function, final Step step) {
+        final int n = function.provisioned();
+        final long before = fleet.allocated(step.before(), function);
+        final long after = fleet.allocated(step.after(), function);
+        // A deadline may take sandboxes before the page is written, which starts then replace.
+        final long starts =
+                step.outputs().stream()
+                        .filter(
+                                output ->
+                                        output.name().equals("startSandbox")
+                                                && output.number("functionId") == function.id)
+                        .count();
+        between(
+                shown.provisionedAllocated(),
+                Math.min(n, Math.min(before, after - starts)),
+                Math.min(n, Math.max(before, after)),
+                shown);
+        between(
+                shown.provisionedAvailable(),
+                Math.min(n, available(step.before(), function)),
+                Math.min(n, available(step.after(), function)),
+                shown);
+    }
+
+    /** Labels are a set: their order is not kept. */
+    private static boolean isSame(final FunctionSettings one, final FunctionSettings other) {
+        return KnownFleet.labels(one.labels()).equals(KnownFleet.labels(other.labels()))
+                && Workload.with(one, one.provisionedConcurrency(), one.scaleUpSize(), "")
+                        .equals(
+                                Workload.with(
+                                        other,
+                                        other.provisionedConcurrency(),
+                                        other.scaleUpSize(),
+                                        ""));
+    }
+
+    private int available(final StateView state, final KnownLimits.Function function) {
+        int started = 0;
+        for (final LiveSandbox sandbox : state.sandboxes().values()) {
+            if (sandbox.state() != SandboxState.STARTING
+                    && fleet.isAllocated(sandbox, function, state)) {
+                started++;
+            }
+        }
+        return started;
+    }
+
+    private void onWorker(final WorkerDescription shown, final Step step) {
+        final LiveWorker before = step.before().workers().get(shown.workerId());
+        final LiveWorker after = step.after().workers().get(shown.workerId());
+        if (before == null || after == null || before.state() != after.state()) {
+            return;
+        }
+        check(
+                KnownFleet.labels(shown.labels()).equals(fleet.labelsOf(after)),
+                shown,
+                fleet.labelsOf(after));
+        between(shown.usedMb(), before.usedMb(), after.usedMb(), shown);
+        between(shown.sandboxes(), before.sandboxes(), after.sandboxes(), shown);
+        if (after.isActive()) {
+            check(shown.drained() == fleet.isDrained(after), shown, fleet.isDrained(after));
+        }
+    }
+
+    private void onTenant(final TenantDescription shown, final Step step) {
+        final KnownLimits.Tenant tenant = limits.tenant(shown.name());
+        check(shown.concurrencyLimit() == tenant.concurrencyLimit(), shown, tenant);
+        check(shown.weight() == tenant.weight(), shown, tenant);
+        check(shown.reserved() == limits.reserved(shown.name()), shown, "reserved");
+        between(
+                shown.inFlight(),
+                limits.inFlight(shown.name(), step.before()),
+                limits.inFlight(shown.name(), step.after()),
+                shown);
+        between(
+                shown.unreservedInFlight(),
+                limits.unreservedInFlight(shown.name(), step.before()),
+                limits.unreservedInFlight(shown.name(), step.after()),
+                shown);
+        between(
+                shown.queued(),
+                limits.queued(shown.name(), step.before()),
+                limits.queued(shown.name(), step.after()),
+                shown);
+    }
+
+    private void onInvocations(final Call page, final Step step) {
+        final List<InvocationDescription> shown = page.argument("items");
+        for (final InvocationDescription one : shown) {
+            final OpenInvocation before = step.before().open().get(one.invocationId());
+            final OpenInvocation after = step.after().open().get(one.invocationId());
+            check(before != null || after != null, one, "not open");
+            final boolean same =
+                    (before != null && isSame(before, one))
+                            || (after != null && isSame(after, one));
+            check(same, one, after);
+        }
+        if (step.is("describeInvocation")) {
+            final long id = step.command().number("invocationId");
+            final boolean isOpen = step.after().open().containsKey(id);
+            check(
+                    !isOpen || page.argument("reason") == RejectReason.NONE && shown.size() == 1,
+                    page,
+                    "it is open");
+        }
+    }
+
+    private boolean isSame(final OpenInvocation one, final InvocationDescription shown) {
+        final KnownLimits.Function function = limits.function(one.functionId());
+        return one.state() == shown.state()
+                && one.functionId() == shown.functionId()
+                && one.clientId() == shown.clientId()
+                && (one.isQueued() || one.token() == shown.token())
+                && function.settings().name().equals(shown.function())
+                && function.settings().tenant().equals(shown.tenant())
+                && (one.isQueued() || shown.cause() == RejectReason.NONE);
+    }
+
+    private void onPolicy(final Call reply) {
+        if (reply.argument("reason") == RejectReason.NONE) {
+            check(limits.policy().equals(reply.argument("policy")), reply, limits.policy());
+            check(
+                    fleet.evacuatedZones() == reply.number("evacuatedZones"),
+                    reply,
+                    fleet.evacuatedZones());
+        }
+    }
+
+    private static void between(
+            final long shown, final long one, final long other, final Object what) {
+        check(
+                shown >= Math.min(one, other) && shown <= Math.max(one, other),
+                what,
+                shown + " for " + one + " to " + other);
+    }
+
+    static void check(final boolean right, final Object shown, final Object there) {
+        if (!right) {
+            throw new CheckFailure("shows what is not so: " + shown + ", there is " + there);
+        }
+    }
+}

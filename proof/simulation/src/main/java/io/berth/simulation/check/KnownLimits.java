@@ -1,0 +1,303 @@
+package io.berth.simulation.check;
+
+import io.berth.placement.OperatorPages.FunctionDescription;
+import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.PolicySettings;
+import io.berth.simulation.Call;
+import io.berth.simulation.Step;
+import io.berth.simulation.World;
+import io.berth.simulation.view.OpenInvocation;
+import io.berth.simulation.view.StateView;
+import io.berth.wire.Qualifier;
+import io.berth.wire.Route;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** What operators were told is in force: functions, limits and the policy (rule 38). */
+public final class KnownLimits {
+    /** One function as it is, or was when it was deleted. */
+    static final class Function {
+        /** Of a published version: 0 until the state machine has named it. */
+        long id;
+
+        /** Whose reservation it counts against: itself, unless it is a published version. */
+        final Function base;
+
+        private final KnownVersions versions = new KnownVersions(this);
+        private FunctionSettings settings;
+        private int version;
+        private int perSandbox = 1;
+        private boolean deleted;
+        private long shortestTimeoutNs = Long.MAX_VALUE;
+
+        private Function(final long id) {
+            this.id = id;
+            base = this;
+        }
+
+        /** A version that is published now. */
+        Function(final Function base, final FunctionSettings settings) {
+            this.base = base;
+            set(settings, 1, base.perSandbox);
+        }
+
+        void set(final FunctionSettings newSettings, final int newVersion, final int slots) {
+            settings = newSettings;
+            version = newVersion;
+            perSandbox = slots;
+            shortestTimeoutNs = Math.min(shortestTimeoutNs, settings.timeoutNs());
+        }
+
+        void delete() {
+            deleted = true;
+        }
+
+        FunctionSettings settings() {
+            return settings;
+        }
+
+        int version() {
+            return version;
+        }
+
+        int perSandbox() {
+            return perSandbox;
+        }
+
+        boolean isDeleted() {
+            return deleted || base.deleted;
+        }
+
+        /** True if it has a reservation, which is its cap and its floor. */
+        boolean isReserved() {
+            return !base.deleted
+                    && base.settings.reservedConcurrency() != FunctionSettings.NONE_RESERVED;
+        }
+
+        boolean isDisabled() {
+            return isReserved() && settings.reservedConcurrency() == 0;
+        }
+
+        /** Sandboxes to be kept started. */
+        int provisioned() {
+            return isDeleted() ? 0 : settings.provisionedConcurrency();
+        }
+    }
+
+    /** A tenant's limits. */
+    public record Tenant(long concurrencyLimit, int weight, long maxQueued) {}
+
+    private final Map<Long, Function> functions = new HashMap<>();
+    private final Map<String, Long> ids = new HashMap<>();
+    private final Map<String, Tenant> tenants = new HashMap<>();
+    private CellSettings cell;
+    private PolicySettings policy;
+
+    public void onStep(final Step step) {
+        final Call result = step.adminResult();
+        if (result != null && step.isDone()) {
+            onDone(step.command(), result);
+        }
+        for (final Call output : step.outputs()) {
+            switch (output.name()) {
+                case "startSandbox" ->
+                        learnId(
+                                output.<String>argument("functionName"),
+                                output.number("functionId"));
+                case "functionPage" ->
+                        output.<List<FunctionDescription>>argument("items")
+                                .forEach(one -> learnId(one.settings().name(), one.functionId()));
+                case "functionRoute" -> onRoute(step.command().argument("name"), output);
+                default -> {}
+            }
+        }
+    }
+
+    /** The function before the colon, or null. */
+    private Function baseOf(final String qualified) {
+        return find(World.tenantOf(qualified), qualified.split(":")[0]);
+    }
+
+    private void learnId(final String name, final long id) {
+        if (!knows(id) && Qualifier.versionIn(name) > 0 && baseOf(name) != null) {
+            learnId(baseOf(name).versions.get(Qualifier.versionIn(name)), id);
+        }
+    }
+
+    private void learnId(final Function version, final long id) {
+        if (version.id == 0 && functions.putIfAbsent(id, version) == null) {
+            version.id = id;
+        }
+        DescriptionChecker.check(version.id == id, id, version.id);
+    }
+
+    private void onRoute(final String name, final Call answer) {
+        final Function base = baseOf(name);
+        final Route wanted = base == null ? null : base.versions.route(name.split(":")[1]);
+        final Route told =
+                answer.number("functionId") == 0
+                        ? null
+                        : new Route(
+                                answer.argument("version"),
+                                answer.argument("secondVersion"),
+                                answer.argument("secondWeight"));
+        if (!Objects.equals(wanted, told)) {
+            throw new CheckFailure(name + " leads to " + told + " and not to " + wanted);
+        }
+        if (told != null) {
+            learnId(base.versions.get(told.version()), answer.number("functionId"));
+            if (told.secondVersion() != 0) {
+                learnId(base.versions.get(told.secondVersion()), answer.number("secondFunctionId"));
+            }
+        }
+    }
+
+    private void onDone(final Call command, final Call result) {
+        switch (command.name()) {
+            case "initialiseCell" -> {
+                if (cell == null) {
+                    cell = command.argument("settings");
+                    policy = PolicySettings.defaults(cell.bestOf());
+                }
+            }
+            case "createFunction" -> onFunction(command, result);
+            case "changeFunction" ->
+                    function(result.number("id")).versions.onChange(command, result);
+            case "setPerSandbox" -> {
+                final Function function = functions.get(result.number("id"));
+                function.version = (int) result.number("version");
+                function.perSandbox = (int) command.number("perSandbox");
+            }
+            case "deleteFunction" -> {
+                functions.get(result.number("id")).deleted = true;
+                ids.remove(keyOf(command.argument("tenant"), command.argument("name")));
+            }
+            case "setTenant" -> {
+                tenants.put(
+                        command.argument("tenant"),
+                        new Tenant(
+                                command.number("concurrencyLimit"),
+                                (int) command.number("weight"),
+                                command.number("maxQueued")));
+            }
+            case "setPolicy" -> policy = command.argument("policy");
+            default -> {}
+        }
+    }
+
+    private void onFunction(final Call command, final Call result) {
+        final FunctionSettings settings = command.argument("settings");
+        final long id = result.number("id");
+        final long reservedBefore = reserved(settings.tenant());
+        final Function function = functions.computeIfAbsent(id, Function::new);
+        function.versions.deploy(settings, (int) result.number("version"), function.perSandbox);
+        ids.put(keyOf(settings.tenant(), settings.name()), id);
+        final long reserved = reserved(settings.tenant());
+        if (reserved > reservedBefore && unreserved(settings.tenant()) < policy.unreservedFloor()) {
+            throw new CheckFailure("reserves more than the tenant may: " + command);
+        }
+    }
+
+    private static String keyOf(final String tenant, final String name) {
+        return tenant + "/" + name;
+    }
+
+    /** The settings of the cell, null before it has some. */
+    CellSettings cell() {
+        return cell;
+    }
+
+    /** The policy in force, null before the cell is initialised. */
+    PolicySettings policy() {
+        return policy;
+    }
+
+    Function function(final long functionId) {
+        final Function function = functions.get(functionId);
+        if (function == null) {
+            throw new CheckFailure(
+                    "something is held for function " + functionId + " that nobody created");
+        }
+        return function;
+    }
+
+    boolean knows(final long functionId) {
+        return functions.containsKey(functionId);
+    }
+
+    /** The function as it is now, or null. */
+    Function find(final String tenant, final String name) {
+        final Long id = ids.get(keyOf(tenant, name));
+        return id == null ? null : functions.get(id);
+    }
+
+    /** Every function that is not deleted. */
+    Iterable<Function> functions() {
+        return ids.values().stream().flatMap(id -> functions.get(id).versions.live()).toList();
+    }
+
+    /** The shortest time limit that any version of the function has had. */
+    long shortestTimeoutNs(final long functionId) {
+        return function(functionId).shortestTimeoutNs;
+    }
+
+    String tenantOf(final long functionId) {
+        return function(functionId).settings.tenant();
+    }
+
+    public Tenant tenant(final String name) {
+        final Tenant tenant = tenants.get(name);
+        return tenant != null ? tenant : new Tenant(cell.tenantConcurrency(), 1, Long.MAX_VALUE);
+    }
+
+    /** Sum of the reservations of the tenant's functions. */
+    long reserved(final String tenant) {
+        long sum = 0;
+        for (final Function function : functions.values()) {
+            if (function.base == function
+                    && function.settings.tenant().equals(tenant)
+                    && function.isReserved()) {
+                sum += function.settings.reservedConcurrency();
+            }
+        }
+        return sum;
+    }
+
+    /** What the tenant's functions without a reservation share. */
+    long unreserved(final String tenant) {
+        return tenant(tenant).concurrencyLimit() - reserved(tenant);
+    }
+
+    /** Slots that count against the reservation of the function: those of all its versions. */
+    long inFlight(final Function function, final StateView state) {
+        return state.held().values().stream()
+                .filter(slot -> function(slot.functionId()).base == function.base)
+                .count();
+    }
+
+    /** Slots held by the tenant's functions. */
+    long inFlight(final String tenant, final StateView state) {
+        return state.held().values().stream()
+                .filter(slot -> tenantOf(slot.functionId()).equals(tenant))
+                .count();
+    }
+
+    /** Slots held by the tenant's functions that have no reservation. */
+    long unreservedInFlight(final String tenant, final StateView state) {
+        return state.held().values().stream()
+                .filter(slot -> tenantOf(slot.functionId()).equals(tenant))
+                .filter(slot -> !function(slot.functionId()).isReserved())
+                .count();
+    }
+
+    /** Invocations of the tenant that wait. */
+    long queued(final String tenant, final StateView state) {
+        return state.open().values().stream()
+                .filter(OpenInvocation::isQueued)
+                .filter(one -> tenantOf(one.functionId()).equals(tenant))
+                .count();
+    }
+}

@@ -1,0 +1,49 @@
+package io.berth.simulation.check;
+
+import io.berth.schemas.payload.BookingRefusedDecoder;
+import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.simulation.RunningWorker;
+import io.berth.simulation.SandboxRun;
+import java.util.HashSet;
+import java.util.Set;
+import org.agrona.DirectBuffer;
+
+/**
+ * BookingRefused is a proof (rule 49): it names the last run that really began, is of a later one,
+ * and nothing begins under its token afterwards.
+ */
+final class RefusalChecker {
+    private final WorkerEventChecker workerEvents;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final BookingRefusedDecoder refusal = new BookingRefusedDecoder();
+    private final Set<Long> refused = new HashSet<>();
+
+    RefusalChecker(final WorkerEventChecker workerEvents) {
+        this.workerEvents = workerEvents;
+    }
+
+    /** A worker answers a caller. */
+    void onAnswer(final RunningWorker worker, final DirectBuffer message) {
+        if (header.wrap(message, 0).templateId() != BookingRefusedDecoder.TEMPLATE_ID) {
+            return;
+        }
+        refusal.wrapAndApplyHeader(message, 0, header);
+        final long lastRun = workerEvents.lastRun(refusal.token());
+        if (refusal.lastRun() != lastRun || refusal.sequence() <= lastRun) {
+            throw new CheckFailure(
+                    worker.name()
+                            + " refuses untruly, as run "
+                            + lastRun
+                            + " began last: "
+                            + refusal);
+        }
+        refused.add(refusal.token());
+    }
+
+    void onBegin(final RunningWorker worker, final SandboxRun run) {
+        if (refused.contains(run.token)) {
+            throw new CheckFailure(
+                    worker.name() + " begins " + run + " after it refused a run of the booking");
+        }
+    }
+}

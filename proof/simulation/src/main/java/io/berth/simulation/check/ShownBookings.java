@@ -1,0 +1,152 @@
+package io.berth.simulation.check;
+
+import static io.berth.simulation.check.DescriptionChecker.check;
+
+import io.berth.placement.OperatorPages.HeldCallsDescription;
+import io.berth.placement.OperatorPages.InvocationDescription;
+import io.berth.placement.Preface;
+import io.berth.schemas.protocol.BookingMode;
+import io.berth.simulation.Call;
+import io.berth.simulation.Step;
+import io.berth.simulation.VirtualTime;
+import io.berth.simulation.view.OpenInvocation;
+import io.berth.wire.BookingMark;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongPredicate;
+
+/**
+ * What operators are shown of bookings is what was set, granted and told: part of {@link
+ * DescriptionChecker}.
+ */
+final class ShownBookings {
+    private final KnownLimits limits;
+
+    /** By function id. */
+    private final Map<Long, BookingMode> modes = new HashMap<>();
+
+    /** By token, whether it is a booking. A client without a session is told of none. */
+    private final Map<Long, Boolean> booked = new HashMap<>();
+
+    /** By token, the highest run number that a worker has told. */
+    private final Map<Long, Long> lastRuns = new HashMap<>();
+
+    /** By worker id, the highest sum that it has told. */
+    private final Map<Long, Long> completed = new HashMap<>();
+
+    /** When a client last said so. */
+    private final Map<HeldCallsDescription, Long> heldNs = new HashMap<>();
+
+    private long leaseNs;
+
+    ShownBookings(final KnownLimits limits) {
+        this.limits = limits;
+    }
+
+    void onStep(final Step step) {
+        step.entry().forEach(call -> learn(call, step));
+        for (final Call output : step.outputs()) {
+            switch (output.name()) {
+                case "placed" ->
+                        booked.put(
+                                output.number("token"),
+                                BookingMark.isBooking(output.number("payloadLength")));
+                case "heldCallsPage" -> onHeld(output.argument("items"), step);
+                case "functionPage", "invocationPage", "statusReply", "policyReply" ->
+                        onAnswer(output, step);
+                default -> {}
+            }
+        }
+    }
+
+    private void learn(final Call call, final Step step) {
+        switch (call.name()) {
+            case "setBookings" -> {
+                if (step.isDone()) {
+                    modes.put(step.adminResult().number("id"), call.argument("mode"));
+                }
+            }
+            case "setLease" -> leaseNs = step.isDone() ? call.number("leaseNs") : leaseNs;
+            case "beginBookingUse" ->
+                    completed.merge(call.number("workerId"), call.number("completed"), Math::max);
+            case "bookingRuns" ->
+                    lastRuns.merge(call.number("token"), call.number("lastRun"), Math::max);
+            case "heldCalls" ->
+                    heldNs.put(
+                            new HeldCallsDescription(
+                                    call.number("clientId"), call.argument("calls")),
+                            step.nowNs());
+            default -> {}
+        }
+    }
+
+    private void onHeld(final List<HeldCallsDescription> shown, final Step step) {
+        for (final HeldCallsDescription one : shown) {
+            final Long toldNs = heldNs.get(one);
+            check(
+                    one.calls() > 0
+                            && toldNs != null
+                            && step.nowNs() - toldNs < 3 * VirtualTime.SECOND,
+                    one,
+                    "no such word of late");
+        }
+    }
+
+    private void onAnswer(final Call answer, final Step step) {
+        final Preface preface = answer.argument("preface");
+        if (preface instanceof Preface.OfPolicy shown) {
+            check(shown.leaseNs() == Math.max(leaseNs, limits.cell().leaseNs()), shown, leaseNs);
+        } else if (preface instanceof Preface.OfStatus shown) {
+            checkHeld(shown.held(), shown.running(), id -> true, step);
+            final long told = completed.values().stream().mapToLong(sum -> sum).sum();
+            check(shown.completed() <= told, shown, told);
+        } else if (preface instanceof Preface.OfFunctions shown) {
+            for (final Preface.FunctionBookings one : shown.functions()) {
+                final BookingMode mode =
+                        modes.getOrDefault(
+                                limits.function(one.functionId()).base.id, BookingMode.AUTO);
+                check(one.mode() == mode, one, mode);
+                final int perSandbox = limits.function(one.functionId()).perSandbox();
+                check(one.perSandbox() == perSandbox, one, perSandbox);
+                checkHeld(one.held(), one.running(), id -> id == one.functionId(), step);
+            }
+        } else if (preface instanceof Preface.OfInvocations shown) {
+            answer.<List<InvocationDescription>>argument("items")
+                    .forEach(one -> onInvocation(one, shown));
+        }
+    }
+
+    /** Some may have ended in this entry, before the answer or after it. */
+    private void checkHeld(
+            final int held, final int running, final LongPredicate isOfFunction, final Step step) {
+        int least = 0;
+        int most = 0;
+        for (final OpenInvocation one : step.before().open().values()) {
+            if (!one.isQueued() && isOfFunction.test(one.functionId())) {
+                final boolean stays = step.after().open().containsKey(one.invocationId());
+                least += stays && booked.getOrDefault(one.token(), false) ? 1 : 0;
+                most += booked.getOrDefault(one.token(), true) ? 1 : 0;
+            }
+        }
+        check(
+                held >= least && held <= most && running <= held,
+                held + " bookings, " + running + " running",
+                least + " to " + most);
+    }
+
+    private void onInvocation(final InvocationDescription one, final Preface.OfInvocations shown) {
+        boolean isShown = false;
+        for (final Preface.Booking booking : shown.bookings()) {
+            if (booking.invocationId() == one.invocationId()) {
+                isShown = true;
+                final long told = lastRuns.getOrDefault(one.token(), 0L);
+                check(booking.lastRun() <= told, booking, told);
+            }
+        }
+        check(
+                isShown == (one.token() != 0 && booked.getOrDefault(one.token(), isShown)),
+                shown,
+                one);
+    }
+}

@@ -1,0 +1,303 @@
+package io.berth.simulation.check;
+
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.simulation.Call;
+import io.berth.simulation.RunningWorker;
+import io.berth.simulation.SandboxRun;
+import io.berth.simulation.Step;
+import io.berth.simulation.view.HeldSlot;
+import io.berth.simulation.view.LiveWorker;
+import io.berth.simulation.view.StateView;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The checker's own account of slots: what is granted and what is let go, entry by entry. Tokens
+ * only grow, a slot has one holder, limits hold at every grant, and a slot is let go only by an
+ * event of its worker, by a new incarnation of a dead worker, or when nothing can be running in it
+ * any more.
+ */
+final class SlotChecker {
+    private static final Set<String> ENDS =
+            Set.of(
+                    "COMPLETED",
+                    "FAILED",
+                    "TIMED_OUT",
+                    "CANCELLED",
+                    "REFUSED",
+                    "REVOKED",
+                    "BOOKING_ENDED",
+                    "BOOKING_TIMED_OUT");
+
+    private record Place(long sandboxId, int slot) {}
+
+    private final KnownLimits limits;
+    private final KnownFleet fleet;
+    private final WorkerEventChecker workerEvents;
+    private final Set<Long> lost = new HashSet<>();
+    private final Map<Long, Long> lostAtNs = new HashMap<>();
+
+    /** Held tokens whose worker has said that their run does not end. */
+    private final Set<Long> stuck = new HashSet<>();
+
+    private final Set<Long> stuckSandboxes = new HashSet<>();
+
+    private Map<Long, HeldSlot> held = new TreeMap<>();
+    private Map<Long, LiveWorker> workersBefore = Map.of();
+    private long newestToken;
+
+    SlotChecker(
+            final KnownLimits limits,
+            final KnownFleet fleet,
+            final WorkerEventChecker workerEvents) {
+        this.limits = limits;
+        this.fleet = fleet;
+        this.workerEvents = workerEvents;
+    }
+
+    /** The slot that this token holds, or null. */
+    HeldSlot find(final long token) {
+        return held.get(token);
+    }
+
+    /** True if the log gave up on the worker that was granted this token. */
+    boolean wasLost(final long token) {
+        return lost.contains(token);
+    }
+
+    int size() {
+        return held.size();
+    }
+
+    void onStep(final Step step) {
+        final StateView state = step.after();
+        final Map<Long, HeldSlot> now = state.held();
+        checkOneHolderASlot(now);
+        noteStuck(step);
+        for (final HeldSlot slot : held.values()) {
+            if (!now.containsKey(slot.token())) {
+                checkLetGo(slot, step.entry(), state);
+            }
+        }
+        final Map<Long, HeldSlot> before = held;
+        held = now;
+        long newest = newestToken;
+        for (final HeldSlot slot : now.values()) {
+            if (!before.containsKey(slot.token())) {
+                checkGrant(slot, state);
+                newest = Math.max(newest, slot.token());
+            }
+            checkOwner(slot);
+            if (slot.state() == SandboxState.LOST && lost.add(slot.token())) {
+                lostAtNs.put(slot.token(), state.clusterTimeNs());
+            }
+        }
+        newestToken = newest;
+        workersBefore = state.workers();
+        stuck.retainAll(now.keySet());
+        stuckSandboxes.retainAll(state.sandboxes().keySet());
+        checkPlacements(step.outputs(), now, before);
+    }
+
+    /**
+     * The runs that the entry tells are stuck. They are taken from the event itself: in the same
+     * entry the worker may say that it drains, so that the sandbox is told to stop and no state
+     * after an entry shows it stuck.
+     */
+    private void noteStuck(final Step step) {
+        if (!step.is("beginWorkerEvents")) {
+            return;
+        }
+        final long workerId = step.command().number("workerId");
+        final long applied = KnownFleet.lastEventApplied(step);
+        long number = step.command().number("firstEventNumber");
+        for (final Call event : step.entry().subList(1, step.entry().size() - 1)) {
+            final HeldSlot slot = held.get(event.number("token"));
+            if (number++ <= applied
+                    && event.argument("kind").toString().equals("STUCK")
+                    && slot != null
+                    && slot.workerId() == workerId) {
+                stuck.add(slot.token());
+                stuckSandboxes.add(slot.sandboxId());
+            }
+        }
+    }
+
+    /**
+     * Only a worker ends what is placed: a slot has no owner where its worker is lost, or has said
+     * that the run is stuck.
+     */
+    private void checkOwner(final HeldSlot slot) {
+        final boolean isStuck = stuck.contains(slot.token());
+        if (slot.state() == SandboxState.STUCK
+                && !isStuck
+                && !stuckSandboxes.contains(slot.sandboxId())) {
+            throw new CheckFailure("stuck without an event of its worker: " + slot);
+        }
+        if (slot.invocationId() == 0 && slot.state() != SandboxState.LOST && !isStuck) {
+            throw new CheckFailure("ended without an event of its worker: " + slot);
+        }
+    }
+
+    private static void checkOneHolderASlot(final Map<Long, HeldSlot> now) {
+        final Map<Place, Long> holders = new HashMap<>();
+        for (final HeldSlot slot : now.values()) {
+            final Long other =
+                    holders.put(new Place(slot.sandboxId(), slot.sandboxSlot()), slot.token());
+            if (other != null) {
+                throw new CheckFailure("two holders of one slot: " + slot + " and token " + other);
+            }
+        }
+    }
+
+    private void checkGrant(final HeldSlot slot, final StateView state) {
+        if (slot.token() <= newestToken) {
+            throw new CheckFailure("token not above " + newestToken + ": " + slot);
+        }
+        final LiveWorker worker = state.workers().get(slot.workerId());
+        final LiveWorker before = workersBefore.get(slot.workerId());
+        if ((worker == null || !worker.isActive()) && (before == null || !before.isActive())) {
+            throw new CheckFailure("placed on a worker that is not there: " + slot + ", " + worker);
+        }
+        if (!fleet.mayTakeNew(worker)) {
+            throw new CheckFailure(
+                    "placed on a worker that drains: "
+                            + slot
+                            + ", worker "
+                            + fleet.describe(worker));
+        }
+        final KnownLimits.Function function = limits.function(slot.functionId());
+        if (!fleet.carries(worker, function.settings().labels())) {
+            throw new CheckFailure(
+                    "placed on "
+                            + worker.name()
+                            + ", which does not carry "
+                            + function.settings().labels()
+                            + ": "
+                            + slot);
+        }
+        checkWithin("slots of a sandbox", function.perSandbox(), slot.sandboxSlot() + 1, slot);
+        final String tenant = function.settings().tenant();
+        if (function.isReserved()) {
+            checkWithin(
+                    "function limit",
+                    function.settings().reservedConcurrency(),
+                    limits.inFlight(function, state),
+                    slot);
+        } else {
+            checkWithin(
+                    "unreserved limit of tenant " + tenant,
+                    limits.unreserved(tenant),
+                    limits.unreservedInFlight(tenant, state),
+                    slot);
+        }
+        checkWithin(
+                "limit of tenant " + tenant,
+                limits.tenant(tenant).concurrencyLimit(),
+                limits.inFlight(tenant, state),
+                slot);
+    }
+
+    private static void checkWithin(
+            final String what, final long limit, final long inFlight, final HeldSlot slot) {
+        if (inFlight > limit) {
+            throw new CheckFailure(
+                    what + ": " + limit + " exceeded, " + inFlight + " in flight after " + slot);
+        }
+    }
+
+    private void checkLetGo(final HeldSlot slot, final List<Call> entry, final StateView state) {
+        final boolean right =
+                fleet.isOver(slot.incarnation())
+                        || (fleet.isReportJudged(slot.incarnation())
+                                && !workerEvents.isRunning(slot.token()))
+                        || (entry.get(0).name().equals("beginWorkerEvents")
+                                && isToldBy(entry, slot));
+        final boolean isToldByReport =
+                !fleet.isOver(slot.incarnation())
+                        && entry.get(0).name().equals("beginWorkerReport")
+                        && workerEvents.wasSaid(slot.incarnation(), slot.token());
+        if (isToldByReport) {
+            throw new CheckFailure("lost by a report although its worker has told: " + slot);
+        }
+        if (!right && !cannotRun(slot, state)) {
+            throw new CheckFailure("let go without an event of its worker: " + slot);
+        }
+    }
+
+    /** The worker really said so, or said that the sandbox is gone. */
+    private boolean isToldBy(final List<Call> entry, final HeldSlot slot) {
+        if (entry.get(0).number("workerId") != slot.workerId()) {
+            return false;
+        }
+        for (final Call event : entry.subList(1, entry.size() - 1)) {
+            final String kind = event.argument("kind").toString();
+            final boolean ofToken = event.number("token") == slot.token() && ENDS.contains(kind);
+            final boolean ofSandbox =
+                    event.number("sandboxId") == slot.sandboxId()
+                            && (kind.equals("STOPPED") || kind.equals("REFUSED"));
+            if ((ofToken && workerEvents.wasSaid(slot.incarnation(), slot.token()))
+                    || (ofSandbox && !workerEvents.isRunning(slot.token()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** What begins holds its slot at that very moment, and its worker is not given up. */
+    void checkBegin(final RunningWorker worker, final SandboxRun run) {
+        final HeldSlot slot = held.get(run.token);
+        final boolean right =
+                slot != null
+                        && slot.sandboxId() == run.sandboxId
+                        && slot.sandboxSlot() == run.slot
+                        && slot.incarnation() == worker.incarnation()
+                        && slot.functionId() == run.functionId
+                        && !wasLost(run.token);
+        if (!right) {
+            throw new CheckFailure(
+                    worker.name()
+                            + " begins token "
+                            + run.token
+                            + " that does not hold its slot: "
+                            + (wasLost(run.token) ? "its worker was given up, " : "")
+                            + slot);
+        }
+    }
+
+    /** Time limit and margin have passed since its worker was lost (rule 26). */
+    private boolean cannotRun(final HeldSlot slot, final StateView state) {
+        return slot.state() == SandboxState.LOST
+                && state.clusterTimeNs() - lostAtNs.get(slot.token())
+                        >= limits.cell().timeoutMarginNs()
+                                + limits.shortestTimeoutNs(slot.functionId());
+    }
+
+    /** A placement is told again, and its end in the same entry where its worker is swept. */
+    private static void checkPlacements(
+            final List<Call> outputs,
+            final Map<Long, HeldSlot> now,
+            final Map<Long, HeldSlot> before) {
+        for (final Call output : outputs) {
+            if (!output.name().equals("placed")) {
+                continue;
+            }
+            final long token = output.number("token");
+            final HeldSlot slot = now.getOrDefault(token, before.get(token));
+            if (slot == null
+                    || slot.sandboxId() != output.number("sandboxId")
+                    || slot.workerId() != output.number("workerId")
+                    || slot.incarnation() != output.number("incarnation")
+                    || (slot.invocationId() != 0
+                            && slot.invocationId() != output.number("invocationId"))
+                    || slot.functionId() != output.number("functionId")) {
+                throw new CheckFailure(
+                        "a placement that holds no slot: " + output + ", held is " + slot);
+            }
+        }
+    }
+}

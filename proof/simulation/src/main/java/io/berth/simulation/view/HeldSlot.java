@@ -1,0 +1,14 @@
+package io.berth.simulation.view;
+
+import io.berth.schemas.protocol.SandboxState;
+
+/** A slot that the log holds, as the checker sees it after an entry. */
+public record HeldSlot(
+        long workerId,
+        long incarnation,
+        long sandboxId,
+        int sandboxSlot,
+        long token,
+        long invocationId,
+        long functionId,
+        SandboxState state) {}

@@ -1,0 +1,21 @@
+package io.berth.simulation.view;
+
+import io.berth.schemas.protocol.SandboxState;
+
+/** A sandbox that the log has, as the checker sees it after an entry. */
+public record LiveSandbox(
+        long sandboxId,
+        long functionId,
+        int functionVersion,
+        long workerId,
+        int memoryMb,
+        SandboxState state,
+        boolean pooled,
+        boolean retiring) {
+    /** STARTING, IDLE or BUSY, and not retiring. */
+    public boolean isUsable() {
+        return state == SandboxState.STARTING
+                || state == SandboxState.IDLE
+                || state == SandboxState.BUSY && !retiring;
+    }
+}

@@ -1,0 +1,2 @@
+/** What the checkers can see of the state machine. */
+package io.berth.simulation.view;

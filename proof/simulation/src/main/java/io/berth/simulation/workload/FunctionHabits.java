@@ -1,0 +1,47 @@
+package io.berth.simulation.workload;
+
+import static io.berth.simulation.VirtualTime.MS;
+
+import io.berth.simulation.RunScript;
+import io.berth.simulation.SimulationRandom;
+import io.berth.simulation.World;
+import java.util.HashMap;
+import java.util.Map;
+
+/** How the calls of each function divide their time between computing and waiting. */
+public final class FunctionHabits {
+    /**
+     * @param computing the thousandths of a call that need a CPU.
+     * @param runNs the usual duration of a call on a free core; 0 if the {@link RunScript} decides.
+     */
+    public record Habit(int computing, long runNs) {}
+
+    private static final int[] COMPUTING = {0, 50, 500, 1_000, 1_000, 1_000};
+
+    private final Map<String, Habit> habits = new HashMap<>();
+    private final boolean isSaturated;
+
+    public FunctionHabits(final World world) {
+        isSaturated = world.settings.isSaturated();
+        final SimulationRandom random = world.random("habits");
+        world.functions.names().forEach(name -> change(name, random));
+    }
+
+    /** All versions of a function behave alike. */
+    public Habit of(final String function) {
+        return habits.get(function.split(":")[0]);
+    }
+
+    public void set(final String function, final Habit habit) {
+        habits.put(function, habit);
+    }
+
+    public void change(final String function, final SimulationRandom random) {
+        final long longestNs = random.perMille(850) ? 120 * MS : 900 * MS;
+        set(
+                function,
+                new Habit(
+                        COMPUTING[random.below(COMPUTING.length)],
+                        isSaturated ? random.between(10 * MS, longestNs) : 0));
+    }
+}

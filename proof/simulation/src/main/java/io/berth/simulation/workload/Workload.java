@@ -1,0 +1,137 @@
+package io.berth.simulation.workload;
+
+import static io.berth.simulation.VirtualTime.MS;
+
+import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.PolicySettings;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.simulation.FunctionCatalog;
+import io.berth.simulation.SimulationRandom;
+
+/** Sizes, settings and limits, at random; this one without anything that needs a policy. */
+public class Workload {
+    /** What a worker says of itself. */
+    public record Shape(int memoryMb, int maxSandboxes, String labels) {}
+
+    /** What an operator gives a tenant. */
+    public record TenantLimits(int concurrency, int weight, int maxQueued) {}
+
+    protected SimulationRandom random;
+
+    public Workload(final SimulationRandom random) {
+        this.random = random;
+    }
+
+    /** The same workload, which from now on draws from this. */
+    public final Workload drawingFrom(final SimulationRandom other) {
+        random = other;
+        return this;
+    }
+
+    /** Whether operators touch workers and the policy. */
+    public boolean isTouched() {
+        return false;
+    }
+
+    public CellSettings cell() {
+        return cell(8, random.perMille(200) ? 6 : 64, (int) random.between(1, 6));
+    }
+
+    public final CellSettings cell(
+            final int tenantConcurrency, final int maxSandboxes, final int maxStarts) {
+        final CellSettings d =
+                CellSettings.defaults(random.nextLong(), random.nextLong(), random.nextLong());
+        return d.with(
+                s -> {
+                    s.tenantConcurrency = tenantConcurrency;
+                    s.maxClients = 64;
+                    s.maxRequestSlots = 1_024;
+                    s.maxTenants = 16;
+                    s.maxFunctions = 16;
+                    s.maxWorkers = 16;
+                    s.maxSandboxes = maxSandboxes;
+                    s.maxInvocations = random.perMille(200) ? 10 : 512;
+                    s.maxStartsPerWorker = maxStarts;
+                    s.bestOf = (int) random.between(1, 4);
+                });
+    }
+
+    /** A policy under which the limits of this workload are accepted. */
+    public PolicySettings policy() {
+        return PolicySettings.defaults((int) random.between(1, 4))
+                .with(draft -> draft.unreservedFloor = 0);
+    }
+
+    public TenantLimits tenant() {
+        return new TenantLimits((int) random.between(0, 8), 1, 100_000);
+    }
+
+    /** Settings at random, with limits that are often reached. */
+    public FunctionSettings function(final String name) {
+        return new FunctionSettings(
+                FunctionCatalog.tenantOf(name),
+                name,
+                SandboxKind.SYNTHETIC,
+                "",
+                random.between(200, 5_000) * MS,
+                random.perMille(300)
+                        ? random.between(100, 1_000) * MS
+                        : random.between(1_000, 60_000) * MS,
+                random.between(5, 1_500) * MS,
+                (int) random.between(32, 400),
+                random.perMille(600) ? FunctionSettings.NONE_RESERVED : random.between(0, 4),
+                random.perMille(100) ? 0 : (int) random.between(1, 15));
+    }
+
+    /** The same with what this round adds. */
+    public static FunctionSettings with(
+            final FunctionSettings f,
+            final int provisioned,
+            final int scaleUpSize,
+            final String labels) {
+        return new FunctionSettings(
+                f.tenant(),
+                f.name(),
+                f.kind(),
+                f.code(),
+                f.timeoutNs(),
+                f.keepAliveNs(),
+                f.expectedStartUpNs(),
+                f.memoryMb(),
+                f.reservedConcurrency(),
+                f.maxQueued(),
+                provisioned,
+                scaleUpSize,
+                labels);
+    }
+
+    /** Most functions get a kind of sandbox whose start needs a CPU. */
+    public FunctionSettings withAnyKind(final FunctionSettings f) {
+        return random.perMille(200)
+                ? f
+                : as(random.perMille(800) ? SandboxKind.PROCESS : SandboxKind.HANDLER, f);
+    }
+
+    public static FunctionSettings as(final SandboxKind kind, final FunctionSettings f) {
+        return new FunctionSettings(
+                f.tenant(),
+                f.name(),
+                kind,
+                kind == SandboxKind.PROCESS ? "0".repeat(64) : "f.jar#F",
+                f.timeoutNs(),
+                f.keepAliveNs(),
+                f.expectedStartUpNs(),
+                f.memoryMb(),
+                f.reservedConcurrency(),
+                f.maxQueued(),
+                f.provisionedConcurrency(),
+                f.scaleUpSize(),
+                f.labels());
+    }
+
+    /** What one life of this worker has. */
+    public Shape worker(final int number) {
+        return new Shape((int) random.between(400, 1_600), (int) random.between(2, 8), "");
+    }
+}
