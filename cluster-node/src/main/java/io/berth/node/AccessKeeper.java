@@ -14,7 +14,7 @@ import org.agrona.ExpandableArrayBuffer;
  * Once a node has applied the log: keeps the keys in force in its directory, and enrols its own key
  * when the cell has a use for it. On a thread of its own.
  */
-final class AccessKeeper implements AutoCloseable {
+public final class AccessKeeper implements AutoCloseable {
     private static final long START_POLL_MS = 100;
     private static final long POLL_MS = 500;
     private static final long JOIN_MS = 5_000;
@@ -31,7 +31,7 @@ final class AccessKeeper implements AutoCloseable {
         access = ctx.access();
     }
 
-    static AccessKeeper startFor(final BerthNode.Context ctx) {
+    public static AccessKeeper startFor(final BerthNode.Context ctx) {
         final AccessKeeper keeper = new AccessKeeper(ctx);
         keeper.thread.start();
         return keeper;

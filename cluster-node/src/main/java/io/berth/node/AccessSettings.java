@@ -18,7 +18,7 @@ public record AccessSettings(Grant firstOperator, List<String> sources) {
     private static final String OPERATOR = "berth.keys.operator";
     static final String SOURCES = "berth.cluster.sources";
 
-    static AccessSettings read(final ProcessProperties properties) {
+    public static AccessSettings read(final ProcessProperties properties) {
         final List<String> sources =
                 Arrays.stream(properties.text(SOURCES, "").split("[,;\\s]+"))
                         .filter(host -> !host.isEmpty())

@@ -5,7 +5,7 @@ import java.lang.reflect.Field;
 /**
  * Reaches private fields of Aeron where it offers no hook. A missing field stops the node's start.
  */
-final class AeronFields {
+public final class AeronFields {
     private AeronFields() {}
 
     static Field find(final Object owner, final String name) {
@@ -18,7 +18,7 @@ final class AeronFields {
         }
     }
 
-    static Object read(final Object owner, final String name) {
+    public static Object read(final Object owner, final String name) {
         try {
             return find(owner, name).get(owner);
         } catch (final IllegalAccessException failure) {
@@ -26,7 +26,7 @@ final class AeronFields {
         }
     }
 
-    static void write(final Object owner, final String name, final Object value) {
+    public static void write(final Object owner, final String name, final Object value) {
         try {
             find(owner, name).set(owner, value);
         } catch (final IllegalAccessException failure) {

@@ -20,14 +20,14 @@ import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 
 /** Takes a look for the attempts at a request to all workers, or to the one that runs it. */
-final class AttemptRoute implements ControlRoute {
+public final class AttemptRoute implements ControlRoute {
     private static final Duration LIMIT = Duration.ofSeconds(4);
     private static final int AT_A_TIME = 64;
 
     private final ServiceWindow service;
     private final BooleanSupplier isSettled;
 
-    AttemptRoute(final ServiceWindow service, final BooleanSupplier isSettled) {
+    public AttemptRoute(final ServiceWindow service, final BooleanSupplier isSettled) {
         this.service = service;
         this.isSettled = isSettled;
     }

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.util.function.Predicate;
 
 /** Serves the audit log. Only the leader does, because a follower may lack the newest changes. */
-final class AuditRoute implements ControlRoute {
+public final class AuditRoute implements ControlRoute {
     private final BerthNode.Context node;
 
-    AuditRoute(final BerthNode.Context node) {
+    public AuditRoute(final BerthNode.Context node) {
         this.node = node;
     }
 

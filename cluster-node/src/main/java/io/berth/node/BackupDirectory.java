@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** A directory that a backup is written to. Closed before it is complete, it keeps none of it. */
-final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
+public final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
     private static final Pattern SEGMENT = Pattern.compile("archive/\\d{1,19}-\\d{1,19}\\.rec");
     private static final String CODE = CodeStore.DIRECTORY + '/';
     private static final Set<String> OTHERS =
@@ -24,7 +24,7 @@ final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
     private final Path directory;
     private final List<Path> made = new ArrayList<>();
 
-    BackupDirectory(final Path directory) throws IOException {
+    public BackupDirectory(final Path directory) throws IOException {
         this.directory =
                 Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
     }
@@ -68,7 +68,7 @@ final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
     }
 
     /** Checks the backup, adds its checksums and syncs it. */
-    BackupManifest complete() throws IOException {
+    public BackupManifest complete() throws IOException {
         if (!OTHERS.stream().map(directory::resolve).allMatch(made::contains)) {
             throw new EOFException("it was cut off");
         }

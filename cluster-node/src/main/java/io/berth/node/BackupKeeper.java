@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * copies its own: so a backup lies on all hosts, and nothing travels. On a thread of its own, as
  * the directory may be on a slow disk.
  */
-final class BackupKeeper implements AutoCloseable {
+public final class BackupKeeper implements AutoCloseable {
     private static final long LOOK_MS = 1_000;
     private static final long JOIN_MS = 1_000;
 
@@ -53,7 +53,7 @@ final class BackupKeeper implements AutoCloseable {
     }
 
     /** Null where the node writes none. */
-    static BackupKeeper startFor(final BerthNode.Context ctx, final CodeKeeper code) {
+    public static BackupKeeper startFor(final BerthNode.Context ctx, final CodeKeeper code) {
         if (!ctx.keepsStorage() || ctx.configuration().backup().intervalS() == 0) {
             return null;
         }

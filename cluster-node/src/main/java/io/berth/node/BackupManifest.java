@@ -23,7 +23,7 @@ import java.nio.file.Path;
  */
 public record BackupManifest(
         String cluster, int node, int cellEpoch, long bytes, String takenAt, int missingCode) {
-    static final String FILE = "backup.properties";
+    public static final String FILE = "backup.properties";
     private static final String MISSING_CODE = "code.missing";
 
     /** The manifest of a backup that has all its code. */

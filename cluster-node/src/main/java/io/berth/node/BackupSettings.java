@@ -16,7 +16,7 @@ public record BackupSettings(long intervalS, LocalTime at, Path directory, int k
     private static final String INTERVAL = "berth.backup.interval";
     private static final String AT = "berth.backup.at";
 
-    static BackupSettings read(final ProcessProperties properties, final Path nodeDir) {
+    public static BackupSettings read(final ProcessProperties properties, final Path nodeDir) {
         final Path directory = properties.path("berth.backup.dir");
         return new BackupSettings(
                 intervalS(properties),

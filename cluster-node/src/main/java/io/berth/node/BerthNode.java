@@ -209,7 +209,7 @@ public final class BerthNode implements AutoCloseable {
             return this;
         }
 
-        Consumer<String> log() {
+        public Consumer<String> log() {
             return log;
         }
 
@@ -223,12 +223,12 @@ public final class BerthNode implements AutoCloseable {
         }
 
         /** Sets what runs when the node has to start again to repair itself; by default it ends. */
-        Context restartHook(final Runnable hook) {
+        public Context restartHook(final Runnable hook) {
             restartHook = hook;
             return this;
         }
 
-        Runnable restartHook() {
+        public Runnable restartHook() {
             return restartHook;
         }
 
@@ -250,11 +250,11 @@ public final class BerthNode implements AutoCloseable {
             }
         }
 
-        NodeIntegrity integrity() {
+        public NodeIntegrity integrity() {
             return integrity;
         }
 
-        Runnable terminationHook() {
+        public Runnable terminationHook() {
             return terminationHook;
         }
 
@@ -272,22 +272,22 @@ public final class BerthNode implements AutoCloseable {
         }
 
         /** Whether the node takes care of its disk by itself. */
-        Context keepsStorage(final boolean keepsStorage) {
+        public Context keepsStorage(final boolean keepsStorage) {
             this.keepsStorage = keepsStorage;
             return this;
         }
 
-        boolean keepsStorage() {
+        public boolean keepsStorage() {
             return keepsStorage;
         }
 
         /** How long a node leads before it has snapshots taken: until peers are back, code warm. */
-        Context snapshotPauseNs(final long snapshotPauseNs) {
+        public Context snapshotPauseNs(final long snapshotPauseNs) {
             this.snapshotPauseNs = snapshotPauseNs;
             return this;
         }
 
-        long snapshotPauseNs() {
+        public long snapshotPauseNs() {
             return snapshotPauseNs;
         }
 
@@ -299,7 +299,7 @@ public final class BerthNode implements AutoCloseable {
             return access;
         }
 
-        NodeStorage storage() {
+        public NodeStorage storage() {
             return storage;
         }
 
@@ -351,21 +351,21 @@ public final class BerthNode implements AutoCloseable {
         }
 
         /** How the threads of profile {@code dev} wait; closed by who runs them. */
-        NodeWaits waits() {
+        public NodeWaits waits() {
             return waits;
         }
 
         /** Has to be polled on the thread of the media driver's sender. */
-        SetupRepeater setupRepeater() {
+        public SetupRepeater setupRepeater() {
             return setupRepeater;
         }
 
         /** Of the placement service, once that is made. */
-        ServiceWindow window() {
+        public ServiceWindow window() {
             return window;
         }
 
-        ErrorHandler errorHandler() {
+        public ErrorHandler errorHandler() {
             return errorHandler;
         }
 
@@ -378,22 +378,22 @@ public final class BerthNode implements AutoCloseable {
             return new BackoffIdleStrategy(1, 5, 1_000, 100_000);
         }
 
-        MediaDriver.Context driverContext() {
+        public MediaDriver.Context driverContext() {
             return TransportContexts.driver(this);
         }
 
-        Archive.Context archiveContext(final AgentInvoker driverInvoker) {
+        public Archive.Context archiveContext(final AgentInvoker driverInvoker) {
             return TransportContexts.archive(this, driverInvoker).markFileDir(marksDir);
         }
 
-        AeronArchive.Context archiveClientContext() {
+        public AeronArchive.Context archiveClientContext() {
             return new AeronArchive.Context()
                     .controlRequestChannel(CommonContext.IPC_CHANNEL + "?term-length=64k")
                     .controlResponseChannel(CommonContext.IPC_CHANNEL + "?term-length=64k")
                     .aeronDirectoryName(configuration.aeronDir().toString());
         }
 
-        ConsensusModule.Context consensusContext() {
+        public ConsensusModule.Context consensusContext() {
             final ConsensusModule.Context consensus =
                     version.keepIn(ConsensusContexts.of(this))
                             .clusterDir(clusterDir())
@@ -468,7 +468,7 @@ public final class BerthNode implements AutoCloseable {
         }
 
         /** Of a client on the thread that runs the driver. */
-        Aeron.Context invokedAeronContext(final AgentInvoker driverInvoker) {
+        public Aeron.Context invokedAeronContext(final AgentInvoker driverInvoker) {
             return DriverSetup.newClientContext(configuration.aeronDir().toString())
                     .driverAgentInvoker(driverInvoker)
                     .useConductorAgentInvoker(true)
@@ -553,7 +553,7 @@ public final class BerthNode implements AutoCloseable {
         /**
          * Made here, because consensus module and container would both make them at the same time.
          */
-        void makeDirectories() {
+        public void makeDirectories() {
             IoUtil.ensureDirectoryExists(clusterDir(), "cluster directory");
             IoUtil.ensureDirectoryExists(marksDir, "mark file directory");
         }

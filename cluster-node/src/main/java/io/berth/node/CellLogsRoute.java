@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Answers a {@link LogQuery} of an owner or an operator. */
-final class CellLogsRoute implements ControlRoute {
+public final class CellLogsRoute implements ControlRoute {
     /** Each may hold several MB. */
     private static final int AT_ONCE = 4;
 
@@ -20,7 +20,7 @@ final class CellLogsRoute implements ControlRoute {
     private final Semaphore turns = new Semaphore(AT_ONCE, true);
     private final ServiceWindow service;
 
-    CellLogsRoute(final ServiceWindow service) {
+    public CellLogsRoute(final ServiceWindow service) {
         this.service = service;
     }
 

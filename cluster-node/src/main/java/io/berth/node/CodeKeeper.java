@@ -19,7 +19,7 @@ import java.util.Set;
  * Brings the code on a node's disk in line with its state: fetches what was deployed while the node
  * was away, and lets go what nothing names. On a thread of its own.
  */
-final class CodeKeeper implements AutoCloseable {
+public final class CodeKeeper implements AutoCloseable {
     private static final long START_POLL_MS = 100;
     private static final long FIRST_LOOK_MS = 1_000;
     private static final long LOOK_MS = 10_000;
@@ -35,7 +35,7 @@ final class CodeKeeper implements AutoCloseable {
 
     private volatile boolean hasFetched;
 
-    CodeKeeper(final BerthNode.Context ctx) {
+    public CodeKeeper(final BerthNode.Context ctx) {
         this.ctx = ctx;
         final NodeConfiguration configuration = ctx.configuration();
         final NodeAccess access = ctx.access();
@@ -54,22 +54,22 @@ final class CodeKeeper implements AutoCloseable {
                         () -> access.requiresKeys() ? access.identity() : null);
     }
 
-    CodeKeeper start() {
+    public CodeKeeper start() {
         thread.start();
         return this;
     }
 
-    CodeStore store() {
+    public CodeStore store() {
         return store;
     }
 
     /** Whether the node has once fetched all code that the other nodes could give it. */
-    boolean hasFetched() {
+    public boolean hasFetched() {
         return hasFetched;
     }
 
     /** The tenant's code quota as this node's state has it; 0 if there is none. */
-    long quotaMb(final String tenant) throws IOException {
+    public long quotaMb(final String tenant) throws IOException {
         return ctx.window().look(journal -> journal.directory().codeQuotaMb(tenant));
     }
 
@@ -85,7 +85,7 @@ final class CodeKeeper implements AutoCloseable {
      *
      * @return false: the state may be old, so nothing was done.
      */
-    synchronized boolean look() {
+    public synchronized boolean look() {
         if (!ctx.access().isCurrentWithin(0)) {
             return false;
         }

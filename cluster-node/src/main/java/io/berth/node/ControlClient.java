@@ -46,7 +46,7 @@ public final class ControlClient implements NodeControl {
     }
 
     /** A node of release 0.2 sends no load, which is then unknown. */
-    static CellOverview readOverview(final byte[] json) throws IOException {
+    public static CellOverview readOverview(final byte[] json) throws IOException {
         final ObjectNode cell = ControlJson.read(json, ObjectNode.class);
         cell.putIfAbsent("load", cell.pojoNode(CellOverview.FleetLoad.UNKNOWN));
         for (final JsonNode worker : cell.path("workers")) {

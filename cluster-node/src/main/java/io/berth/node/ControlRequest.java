@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
 
 /** A request that the control service has let in, and the ways to answer it, once. */
-final class ControlRequest {
+public final class ControlRequest {
     private final HttpExchange exchange;
     private final Grant grant;
 
@@ -28,7 +28,7 @@ final class ControlRequest {
         return grant;
     }
 
-    void requireOperator() throws ControlException {
+    public void requireOperator() throws ControlException {
         require(known -> false, "an operator's key");
     }
 
@@ -66,7 +66,7 @@ final class ControlRequest {
         return "";
     }
 
-    long number(final String name) throws IOException {
+    public long number(final String name) throws IOException {
         return Fields.parse(parameter(name));
     }
 
@@ -75,7 +75,7 @@ final class ControlRequest {
         return ControlGate.body(exchange);
     }
 
-    void answer(final Fields fields) throws IOException {
+    public void answer(final Fields fields) throws IOException {
         answer(fields.toBytes());
     }
 

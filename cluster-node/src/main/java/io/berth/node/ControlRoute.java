@@ -3,7 +3,7 @@ package io.berth.node;
 import java.io.IOException;
 
 /** Answers the requests of one path of a node's control service, each on a thread of its own. */
-interface ControlRoute {
+public interface ControlRoute {
     /**
      * Everybody whom the cell lets in gets here: the route checks the role.
      *

@@ -33,7 +33,7 @@ import java.util.zip.ZipOutputStream;
  * counters and files on threads of its own, so it is off the path of calls and needs no majority.
  * {@link ControlClient} is the other side.
  */
-final class ControlServer implements AutoCloseable {
+public final class ControlServer implements AutoCloseable {
 
     private static final long IDLE_THREAD_S = 30;
     private static final long CATCH_UP_MS = 2_000;
@@ -65,7 +65,7 @@ final class ControlServer implements AutoCloseable {
     private HttpServer server;
 
     /** What runs the node. */
-    interface Restarts {
+    public interface Restarts {
         /**
          * Throws one line where the node would not start again with its settings as they are now.
          */
@@ -76,7 +76,7 @@ final class ControlServer implements AutoCloseable {
     }
 
     /** Starts to serve. A node whose port can't be had runs without. */
-    ControlServer(
+    public ControlServer(
             final NodeConfiguration configuration,
             final Consumer<String> log,
             final Restarts restarts) {
@@ -113,30 +113,30 @@ final class ControlServer implements AutoCloseable {
     }
 
     /** Serves a further path, once the node has caught up. To be called before {@link #admitBy}. */
-    void route(final String path, final ControlRoute route) {
+    public void route(final String path, final ControlRoute route) {
         routes.put(path, route);
     }
 
     /**
      * Serves a path to anybody at any time. It must reveal nothing of the state and change nothing.
      */
-    void openRoute(final String path, final ControlRoute route) {
+    public void openRoute(final String path, final ControlRoute route) {
         openRoutes.put(path, route);
     }
 
     /** Serves the code of the node that now runs. */
-    void serveCode(final CodeKeeper keeper) {
+    public void serveCode(final CodeKeeper keeper) {
         new CodeRoutes(configuration, keeper.store(), keeper::quotaMb).addTo(this);
         beforeBackup = keeper::look;
     }
 
     /** Takes the keys from the node that now runs. */
-    void admitBy(final NodeAccess running) {
+    public void admitBy(final NodeAccess running) {
         access = running;
     }
 
     /** Tells of the cell by the service that now runs. */
-    void watch(final ServiceWindow running) {
+    public void watch(final ServiceWindow running) {
         service = running;
     }
 
@@ -187,7 +187,7 @@ final class ControlServer implements AutoCloseable {
     }
 
     /** Whether the node leads or follows now. */
-    boolean isSettled() {
+    public boolean isSettled() {
         try {
             return NodeOperations.readStatus(configuration.aeronDir()).isSettled();
         } catch (final IllegalStateException starting) {

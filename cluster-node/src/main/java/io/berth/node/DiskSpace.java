@@ -10,7 +10,7 @@ public final class DiskSpace {
      * What Aeron's archive is told to keep free. It ends a node that is to record while no more is
      * free, be it the snapshot that would make room.
      */
-    static final long LEAST_FOR_ARCHIVE = 0;
+    public static final long LEAST_FOR_ARCHIVE = 0;
 
     private static final long MARGIN = 8 << 20;
 

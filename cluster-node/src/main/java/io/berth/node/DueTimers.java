@@ -10,7 +10,7 @@ import org.agrona.collections.Long2LongHashMap;
  * The timers of a consensus module, which can also tell when the next one is due: its thread waits
  * no longer than that. There is one at a time, and now and then one that it has replaced.
  */
-final class DueTimers implements TimerServiceSupplier {
+public final class DueTimers implements TimerServiceSupplier {
     private static final long NONE = Long.MAX_VALUE;
 
     private final Long2LongHashMap deadlines = new Long2LongHashMap(NONE);

@@ -24,9 +24,9 @@ import org.agrona.concurrent.NanoClock;
  * for election, tells {@link #errors} why an election begins or a round fails, and begins each
  * cycle with {@link #onCycle}.
  */
-final class ElectionPatience {
+public final class ElectionPatience {
     /** Most times that the settings are waited for. */
-    static final int MOST = 8;
+    public static final int MOST = 8;
 
     /** How many times the settings a vote binds. */
     static final int VOTE_BINDS = 2 * MOST;
@@ -51,7 +51,7 @@ final class ElectionPatience {
      * @param consensus with the time-outs of the settings; they are changed in it.
      * @param expiry ends a node that stood still as a candidate until its votes bound nobody.
      */
-    ElectionPatience(
+    public ElectionPatience(
             final ConsensusModule.Context consensus,
             final NanoClock clock,
             final NewLeaderGrace grace,
@@ -66,7 +66,7 @@ final class ElectionPatience {
     }
 
     /** Asked once each time that this node is about to stand for election. */
-    Random nominations(final Random order) {
+    public Random nominations(final Random order) {
         return new Random() {
             private static final long serialVersionUID = 1L;
 
@@ -79,7 +79,7 @@ final class ElectionPatience {
     }
 
     /** Told what goes wrong in the consensus module. */
-    ErrorHandler errors(final ErrorHandler handler) {
+    public ErrorHandler errors(final ErrorHandler handler) {
         return problem -> {
             if (consensus.electionStateCounter() != null) {
                 onError(consensus.electionStateCounter().get() != ElectionState.CLOSED.code());
@@ -89,7 +89,7 @@ final class ElectionPatience {
     }
 
     /** Sets how long the present state of the election may last. */
-    void onCycle() {
+    public void onCycle() {
         final Counter state = consensus.electionStateCounter();
         if (state != null) {
             onCycle(state.get());

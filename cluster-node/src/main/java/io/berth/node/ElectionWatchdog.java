@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * WorkingClock}: on a machine that is too busy another start would only take more of it. Reads
  * counters on a thread of its own, and watches the machine's clock meanwhile.
  */
-final class ElectionWatchdog implements AutoCloseable {
+public final class ElectionWatchdog implements AutoCloseable {
     private static final long INTERVAL_MS = 500;
     private static final long JOIN_MS = 5_000;
 
@@ -27,7 +27,7 @@ final class ElectionWatchdog implements AutoCloseable {
                         "berth-election-watch-" + ctx.configuration().nodeId(), JOIN_MS, this::run);
     }
 
-    static ElectionWatchdog startFor(final BerthNode.Context ctx) {
+    public static ElectionWatchdog startFor(final BerthNode.Context ctx) {
         final ElectionWatchdog watchdog = new ElectionWatchdog(ctx);
         watchdog.thread.start();
         return watchdog;

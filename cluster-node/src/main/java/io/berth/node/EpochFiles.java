@@ -30,7 +30,7 @@ public final class EpochFiles {
     }
 
     /** Keeps an epoch that has come into force; a lower one than before changes nothing. */
-    static void keepUsed(final Path nodeDir, final int epoch) throws IOException {
+    public static void keepUsed(final Path nodeDir, final int epoch) throws IOException {
         try {
             if (epoch <= used(nodeDir)) {
                 return;

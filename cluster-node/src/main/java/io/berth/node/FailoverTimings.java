@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  *     node.
  * @param statusIntervalNs how often nodes tell each other their state during an election.
  */
-record FailoverTimings(
+public record FailoverTimings(
         long heartbeatIntervalNs,
         long heartbeatTimeoutNs,
         long electionTimeoutNs,
@@ -56,7 +56,7 @@ record FailoverTimings(
     }
 
     /** The values of a profile. */
-    static FailoverTimings of(final FailoverProfile profile) {
+    public static FailoverTimings of(final FailoverProfile profile) {
         return new FailoverTimings(
                 ms(profile.heartbeatIntervalMs),
                 ms(profile.heartbeatTimeoutMs),

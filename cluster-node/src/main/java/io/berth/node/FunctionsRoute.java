@@ -19,8 +19,8 @@ import java.util.Optional;
  * of log entries that the leader has reported, and any node that has applied that many answers. The
  * page therefore has every change that was acknowledged before.
  */
-final class FunctionsRoute implements ControlRoute {
-    static final String PATH = "/functions";
+public final class FunctionsRoute implements ControlRoute {
+    public static final String PATH = "/functions";
 
     private final ServiceWindow service;
     private final CodeStore store;
@@ -31,7 +31,7 @@ final class FunctionsRoute implements ControlRoute {
      */
     record Answer(FunctionListing listing, Map<String, Long> archiveBytes) {}
 
-    FunctionsRoute(final ServiceWindow service, final CodeStore store) {
+    public FunctionsRoute(final ServiceWindow service, final CodeStore store) {
         this.service = service;
         this.store = store;
     }

@@ -22,7 +22,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * session it names, and session ids are counted up: anybody could speak as an operator who has
  * logged in. On the consensus module's thread; a message costs one look-up.
  */
-final class IngressGuard implements ControlledFragmentHandler {
+public final class IngressGuard implements ControlledFragmentHandler {
     /** The same in every message to the ingress but the request for a session. */
     private static final int SESSION_ID =
             MessageHeaderDecoder.ENCODED_LENGTH
@@ -41,7 +41,7 @@ final class IngressGuard implements ControlledFragmentHandler {
     private Image requester;
     private String responseChannel = "";
 
-    IngressGuard(final NodeAccess access) {
+    public IngressGuard(final NodeAccess access) {
         this.access = access;
     }
 
@@ -49,7 +49,7 @@ final class IngressGuard implements ControlledFragmentHandler {
      * Puts it before the consensus module, which has no setting for that. Has to come before the
      * module's first election ends.
      */
-    void install(final ConsensusModule module) {
+    public void install(final ConsensusModule module) {
         final Object adapter =
                 AeronFields.read(AeronFields.read(module, "conductor"), "ingressAdapter");
         final String assembler = "udpFragmentAssembler";

@@ -18,8 +18,8 @@ import java.util.function.ToLongFunction;
  * itself when it applies it. While a response is held, one thread for each other node asks that
  * node how far it is.
  */
-final class MajoritySync implements AutoCloseable {
-    static final String PATH = "/synced";
+public final class MajoritySync implements AutoCloseable {
+    public static final String PATH = "/synced";
 
     /** A node waits this long for its own sync before it responds with less than was asked for. */
     static final int RESPONSE_MS = 1_000;

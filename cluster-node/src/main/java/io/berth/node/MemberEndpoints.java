@@ -9,15 +9,15 @@ import java.util.List;
  * Addresses of one member, from the members string {@code
  * id,ingress,consensus,log,catchup,archive|…}.
  */
-record MemberEndpoints(
+public record MemberEndpoints(
         int id, String ingress, String consensus, String log, String catchup, String archive) {
-    static final String KEY = "berth.cluster.members";
+    public static final String KEY = "berth.cluster.members";
     private static final int MAX_MEMBERS = 7;
     private static final int FIELDS = 6;
     private static final String FORM =
             "id,ingress,consensus,log,catchup,archive of each member as host:port, members separated by |";
 
-    static List<MemberEndpoints> parse(final String text) {
+    public static List<MemberEndpoints> parse(final String text) {
         final List<MemberEndpoints> members = new ArrayList<>();
         for (final String part : text.split("\\|", -1)) {
             members.add(parseMember(text, part.trim()));
@@ -86,18 +86,18 @@ record MemberEndpoints(
                 .allMatch(endpoint -> AddressText.isLiteral(host(endpoint[1])));
     }
 
-    static String host(final String endpoint) {
+    public static String host(final String endpoint) {
         return endpoint.substring(0, endpoint.lastIndexOf(':'));
     }
 
-    static int port(final String endpoint) {
+    public static int port(final String endpoint) {
         return Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
     }
 
     /**
      * @return all five, each with its role.
      */
-    String[][] endpoints() {
+    public String[][] endpoints() {
         return new String[][] {
             {"ingress", ingress},
             {"consensus", consensus},
@@ -124,7 +124,7 @@ record MemberEndpoints(
     /**
      * @return {@code id=host:port,…} of all ingress endpoints, as clients take them.
      */
-    static String ingressEndpoints(final List<MemberEndpoints> members) {
+    public static String ingressEndpoints(final List<MemberEndpoints> members) {
         final StringBuilder text = new StringBuilder();
         for (final MemberEndpoints member : members) {
             text.append(text.isEmpty() ? "" : ",")

@@ -13,14 +13,14 @@ import java.util.Set;
  * else. A peer names the address of its answers (rule 31): a host name there would have this node
  * ask a name server, and wait for it, on the thread that runs the cluster. Any thread.
  */
-final class MemberNameResolver implements NameResolverAgent {
+public final class MemberNameResolver implements NameResolverAgent {
     private static final int IPV4_LENGTH = 4;
     private static final int MAX_DIGITS = 3;
     private static final int MAX_BYTE = 255;
 
     private final Set<String> names = new HashSet<>();
 
-    MemberNameResolver(final List<MemberEndpoints> members) {
+    public MemberNameResolver(final List<MemberEndpoints> members) {
         names.add("localhost");
         for (final MemberEndpoints member : members) {
             for (final String[] endpoint : member.endpoints()) {

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * <p>Version 0.1 heard everybody, so its nodes may send from any address. A node that began with
  * such data only warns, until its cell requires keys or the sources are set.
  */
-final class MemberSources implements SourceFilter {
+public final class MemberSources implements SourceFilter {
     private static final long LOOK_UP_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int MOST_TOLD = 32;
 
@@ -47,7 +47,7 @@ final class MemberSources implements SourceFilter {
     private volatile boolean isLookingUp;
     private long lookedUpNs = System.nanoTime() - LOOK_UP_NS;
 
-    MemberSources(
+    public MemberSources(
             final NodeConfiguration configuration,
             final NodeAccess access,
             final Consumer<String> log) {

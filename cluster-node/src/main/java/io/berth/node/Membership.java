@@ -50,7 +50,7 @@ public final class Membership {
      * @param count the number of members that the cluster is known to have.
      * @throws NodeStartException if the settings list another number.
      */
-    static void requireCount(final NodeConfiguration configuration, final int count) {
+    public static void requireCount(final NodeConfiguration configuration, final int count) {
         if (configuration.members().size() != count) {
             throw NodeStartException.badConfiguration(
                     ("%s lists %s node(s), but the cluster has %s. Restore the previous list, or"

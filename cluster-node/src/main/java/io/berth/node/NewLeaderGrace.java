@@ -22,7 +22,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>The grace grows with the number of sessions, and a small cluster has none. It delays only the
  * detection of a second failure that directly follows an election. Runs on the consensus thread.
  */
-final class NewLeaderGrace {
+public final class NewLeaderGrace {
     /** About ten times what a session takes on an idle machine. */
     static final long PER_SESSION_NS = TimeUnit.MILLISECONDS.toNanos(30);
 
@@ -36,7 +36,7 @@ final class NewLeaderGrace {
     private long endNs = Long.MIN_VALUE;
 
     /** The clock must be that of the consensus module. */
-    NewLeaderGrace(
+    public NewLeaderGrace(
             final IntSupplier sessions,
             final BooleanSupplier isServiceReady,
             final NanoClock clock,
@@ -95,7 +95,7 @@ final class NewLeaderGrace {
     }
 
     /** The consensus module reads its timeout only once, so this sets its timestamps instead. */
-    void install(final ConsensusModule module) {
+    public void install(final ConsensusModule module) {
         final ConsensusModule.Context context = module.context();
         final Object agent = AeronFields.read(module, "conductor");
         final ClusterMember[] members = (ClusterMember[]) AeronFields.read(agent, "activeMembers");

@@ -82,17 +82,17 @@ public final class NodeAccess {
         return identity;
     }
 
-    AccessView view() {
+    public AccessView view() {
         return view;
     }
 
     /** What the log says; a cell that is to begin with keys is not open until it says so. */
-    AccessList inForce() {
+    public AccessList inForce() {
         return ofNewCell == null || view.isInitialised() ? view.list() : ofNewCell;
     }
 
     /** The keys in force or, until the log is applied, those of its last run. */
-    AccessList known() {
+    public AccessList known() {
         final AccessList kept = lastKnown;
         return kept == null ? inForce() : kept;
     }
@@ -100,7 +100,7 @@ public final class NodeAccess {
     /**
      * The node has applied the log: from here on that counts, and this is kept for its next start.
      */
-    void keep(final AccessList list) throws IOException {
+    public void keep(final AccessList list) throws IOException {
         lastKnown = null;
         current.countDown();
         final ByteArrayOutputStream pages = new ByteArrayOutputStream();
@@ -109,7 +109,7 @@ public final class NodeAccess {
     }
 
     /** Whether it goes by the log within this time, and not by what it knew before its start. */
-    boolean isCurrentWithin(final long ms) {
+    public boolean isCurrentWithin(final long ms) {
         try {
             return current.await(ms, TimeUnit.MILLISECONDS);
         } catch (final InterruptedException e) {

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * The clock of a leader: nanoseconds since 1970 by the {@link ProcessClock}. Read in every duty
  * cycle; unlike the cluster library's, it makes no object each time.
  */
-final class NodeClock implements ClusterClock {
+public final class NodeClock implements ClusterClock {
     private final ProcessClock clock = ProcessClock.INSTANCE;
 
     @Override

@@ -102,7 +102,7 @@ public record NodeConfiguration(
     /**
      * @throws ConfigurationException with one line that names the key and what is allowed.
      */
-    static NodeConfiguration read(final ProcessProperties properties) {
+    public static NodeConfiguration read(final ProcessProperties properties) {
         final int nodeId = nodeId(properties);
         final List<MemberEndpoints> members = members(properties, nodeId);
         final Path nodeDir =
@@ -209,7 +209,7 @@ public record NodeConfiguration(
     /**
      * @return this node's own addresses.
      */
-    MemberEndpoints self() {
+    public MemberEndpoints self() {
         for (final MemberEndpoints member : members) {
             if (member.id() == nodeId) {
                 return member;
@@ -224,7 +224,7 @@ public record NodeConfiguration(
     }
 
     /** Returns a channel to the control service of each other node. */
-    List<ControlChannel> otherNodes(final Supplier<Identity> key) {
+    public List<ControlChannel> otherNodes(final Supplier<Identity> key) {
         return members.stream()
                 .filter(member -> member.id() != nodeId)
                 .flatMap(member -> ControlChannel.to(member.ingress(), key).stream())

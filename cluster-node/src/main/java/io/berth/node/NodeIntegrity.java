@@ -10,7 +10,7 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 /** The parts of a running node that keep its data durable and find damage in it. */
-final class NodeIntegrity implements AutoCloseable {
+public final class NodeIntegrity implements AutoCloseable {
     private final BerthNode.Context ctx;
     private final LogSync sync;
     private final NodeRepair repair;
@@ -21,7 +21,7 @@ final class NodeIntegrity implements AutoCloseable {
     private MajoritySync majority;
 
     /** Is made before the node starts, and after its data has been recovered. */
-    NodeIntegrity(final BerthNode.Context ctx) throws IOException {
+    public NodeIntegrity(final BerthNode.Context ctx) throws IOException {
         this.ctx = ctx;
         sync = LogSync.open(ctx.configuration().nodeDir());
         repair = new NodeRepair(ctx);
@@ -33,7 +33,7 @@ final class NodeIntegrity implements AutoCloseable {
     }
 
     /** A benchmark's service has no window, and nothing to keep. */
-    void start(final CodeStore code) {
+    public void start(final CodeStore code) {
         if (ctx.window() != null) {
             majority = MajoritySync.start(ctx, syncKeeper::synced);
             syncKeeper.start(majority::update);
@@ -43,7 +43,7 @@ final class NodeIntegrity implements AutoCloseable {
         }
     }
 
-    void serve(final ControlServer control) {
+    public void serve(final ControlServer control) {
         control.route(DigestWatch.PATH, digests::serve);
         control.openRoute(
                 MajoritySync.PATH,
@@ -58,20 +58,20 @@ final class NodeIntegrity implements AutoCloseable {
     }
 
     /** Returns what is damaged, or null. */
-    String damage() {
+    public String damage() {
         return repair.damage();
     }
 
-    long syncedPosition() {
+    public long syncedPosition() {
         return syncKeeper.synced();
     }
 
-    long lastScrubS() {
+    public long lastScrubS() {
         return scrubber.lastPassS();
     }
 
     /** The archive refuses to replay a damaged frame, to this node and to the others. */
-    ErrorHandler archiveErrors(final ErrorHandler handler) {
+    public ErrorHandler archiveErrors(final ErrorHandler handler) {
         return problem -> {
             handler.onError(problem);
             final String message = String.valueOf(problem.getMessage());
@@ -83,7 +83,7 @@ final class NodeIntegrity implements AutoCloseable {
     }
 
     /** A new leader has had this node's log cut. */
-    void onTruncation(final long position) {
+    public void onTruncation(final long position) {
         try {
             sync.truncatedTo(position);
         } catch (final DamageException damage) {

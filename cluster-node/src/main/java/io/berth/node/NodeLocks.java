@@ -105,7 +105,7 @@ public final class NodeLocks implements AutoCloseable {
                 key + "=" + directory + " is in use by another node that is running");
     }
 
-    static String reason(final IOException e) {
+    public static String reason(final IOException e) {
         if (e instanceof AccessDeniedException) {
             return "access denied";
         }

@@ -78,7 +78,7 @@ public final class NodeOperations implements AutoCloseable {
         }
     }
 
-    boolean requestSnapshot() {
+    public boolean requestSnapshot() {
         final AtomicCounter toggle = ClusterControl.findControlToggle(counters, CLUSTER_ID);
         return toggle != null && ClusterControl.ToggleState.SNAPSHOT.toggle(toggle);
     }
@@ -92,12 +92,12 @@ public final class NodeOperations implements AutoCloseable {
         }
     }
 
-    long snapshotCount() {
+    public long snapshotCount() {
         return value(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID, -1);
     }
 
     /** Collects Berth's own counters by label, and the newest counter of each type. */
-    void collect(final Map<String, Long> byLabel, final Map<Integer, Long> byType) {
+    public void collect(final Map<String, Long> byLabel, final Map<Integer, Long> byType) {
         counters.forEach(
                 (id, typeId, key, label) -> {
                     final long value = counters.getCounterValue(id);
@@ -143,11 +143,11 @@ public final class NodeOperations implements AutoCloseable {
     /**
      * @return code of the role of the node, or -1.
      */
-    long role() {
+    public long role() {
         return value(AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID, -1);
     }
 
-    long counter(final ServiceCounters.Kind kind) {
+    public long counter(final ServiceCounters.Kind kind) {
         return value(kind.typeId(), -1);
     }
 

@@ -34,7 +34,7 @@ import org.agrona.concurrent.NoOpLock;
  * log after it from the leader. Runs before the node's other parts, with a driver and an archive of
  * its own, which also answer others that ask the same. One thread.
  */
-final class NodeRejoin implements AutoCloseable {
+public final class NodeRejoin implements AutoCloseable {
     private static final long FIRST_ANSWER_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_ANSWER_LIMIT_NS = TimeUnit.SECONDS.toNanos(8);
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -118,7 +118,7 @@ final class NodeRejoin implements AutoCloseable {
      * @param log takes one line for what an operator should know.
      * @param isStopped whether the node is to end.
      */
-    static void run(
+    public static void run(
             final NodeConfiguration configuration,
             final Consumer<String> log,
             final BooleanSupplier isStopped) {
@@ -214,7 +214,7 @@ final class NodeRejoin implements AutoCloseable {
     }
 
     /** Whether a node has been part of a cell: an archive, and a term that it was in. */
-    static boolean hasData(final Path nodeDir) {
+    public static boolean hasData(final Path nodeDir) {
         final Path terms = recordingLog(nodeDir.resolve("cluster"));
         return terms.toFile().length() > 0
                 && Files.exists(nodeDir.resolve("archive").resolve("archive.catalog"));

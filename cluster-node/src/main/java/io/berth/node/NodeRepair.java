@@ -89,7 +89,7 @@ public final class NodeRepair {
      * @return false if the node is marked as damaged.
      * @throws NodeStartException if the only node of a cluster is damaged.
      */
-    static boolean recover(final NodeConfiguration configuration, final Consumer<String> log)
+    public static boolean recover(final NodeConfiguration configuration, final Consumer<String> log)
             throws IOException {
         final Path nodeDir = configuration.nodeDir();
         final boolean isOnlyNode = configuration.members().size() == 1;
@@ -113,7 +113,7 @@ public final class NodeRepair {
     }
 
     /** Returns why a node does not start whose data could not be read or written. */
-    static NodeStartException notRecovered(final Path nodeDir, final IOException failure) {
+    public static NodeStartException notRecovered(final Path nodeDir, final IOException failure) {
         return NodeStartException.badEnvironment(
                 "the data in "
                         + nodeDir
@@ -168,7 +168,7 @@ public final class NodeRepair {
     }
 
     /** Returns when data was last set aside, in seconds since 1970, or 0. */
-    static long lastRepairS(final Path nodeDir) {
+    public static long lastRepairS(final Path nodeDir) {
         return TimeUnit.MILLISECONDS.toSeconds(nodeDir.resolve(SET_ASIDE).toFile().lastModified());
     }
 }

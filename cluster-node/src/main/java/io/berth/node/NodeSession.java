@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * sent to its archive's port, where it alone hears it. So a host that replaces another joins with
  * the same settings.
  */
-final class NodeSession {
+public final class NodeSession {
     private NodeSession() {}
 
     /**
@@ -26,7 +26,8 @@ final class NodeSession {
      *
      * @param identity null: without a key.
      */
-    static AeronCluster connect(final NodeConfiguration configuration, final Identity identity) {
+    public static AeronCluster connect(
+            final NodeConfiguration configuration, final Identity identity) {
         final MemberEndpoints self = configuration.self();
         return AeronCluster.connect(
                 new AeronCluster.Context()

@@ -15,7 +15,7 @@ public final class NodeStartException extends RuntimeException {
         return new NodeStartException(NodeLauncher.EXIT_CONFIGURATION, message);
     }
 
-    static NodeStartException badEnvironment(final String message) {
+    public static NodeStartException badEnvironment(final String message) {
         return new NodeStartException(NodeLauncher.EXIT_ENVIRONMENT, message);
     }
 

@@ -23,7 +23,7 @@ import org.agrona.concurrent.IdleStrategy;
  *
  * <p>Else the node's thread waits until a heartbeat ({@link MemberPace}) or a timer is due.
  */
-final class NodeWaits implements AutoCloseable {
+public final class NodeWaits implements AutoCloseable {
     private static final long SERVICE_LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final SocketWaiter node = SocketWaiter.open();
@@ -43,7 +43,7 @@ final class NodeWaits implements AutoCloseable {
     /**
      * @param heartbeatIntervalNs of a leader, whose heartbeats must not be late.
      */
-    NodeWaits(final long heartbeatIntervalNs) {
+    public NodeWaits(final long heartbeatIntervalNs) {
         pace = new MemberPace(heartbeatIntervalNs);
         node.listener(new Arrivals());
         // The log alone has its destinations set by hand.
@@ -55,26 +55,26 @@ final class NodeWaits implements AutoCloseable {
     }
 
     /** Says, to the node's thread, whether any call waits in the cell. */
-    void hasQueued(final BooleanSupplier ofService) {
+    public void hasQueued(final BooleanSupplier ofService) {
         hasQueued = ofService;
     }
 
     /** Of the consensus module. */
-    DueTimers timers() {
+    public DueTimers timers() {
         return timers;
     }
 
     /** Wakes the service, although the log has nothing new for it. */
-    void interruptServiceWait() {
+    public void interruptServiceWait() {
         service.wake();
     }
 
-    SocketWaiter node() {
+    public SocketWaiter node() {
         return node;
     }
 
     /** On the node's thread, before its first turn. */
-    void follow(final ConsensusModule.Context consensus) {
+    public void follow(final ConsensusModule.Context consensus) {
         commitPosition = consensus.commitPositionCounter();
         role = consensus.clusterNodeRoleCounter();
         consensusStreamId = consensus.consensusStreamId();
@@ -83,12 +83,12 @@ final class NodeWaits implements AutoCloseable {
     }
 
     /** On the node's thread, after its last turn. */
-    void unfollow() {
+    public void unfollow() {
         electionState = null;
     }
 
     /** Of the node's thread. */
-    IdleStrategy ofNode(final SetupRepeater setupRepeater) {
+    public IdleStrategy ofNode(final SetupRepeater setupRepeater) {
         return setupRepeater.pollingWhileIdle(
                 new WaitingIdleStrategy(
                         node,
@@ -100,7 +100,7 @@ final class NodeWaits implements AutoCloseable {
     }
 
     /** Of the service's thread. */
-    IdleStrategy ofService() {
+    public IdleStrategy ofService() {
         return new WaitingIdleStrategy(
                 service,
                 () -> looksOften() ? WaitingIdleStrategy.SHORT_NS : SERVICE_LONGEST_NS,
@@ -108,7 +108,7 @@ final class NodeWaits implements AutoCloseable {
     }
 
     /** Of whoever asks the driver for something. */
-    IdleStrategy ofDriversClient() {
+    public IdleStrategy ofDriversClient() {
         return new WakingIdleStrategy(node);
     }
 

@@ -7,7 +7,7 @@ import java.util.Random;
  * among the members, with some chance in it. Two nodes that notice a dead leader at the same time
  * then do not stand at the same time and take each other's votes, which would cost another round.
  */
-final class NominationOrder extends Random {
+public final class NominationOrder extends Random {
     private static final long serialVersionUID = 1L;
     private static final double SHARE_OF_CHANCE = 0.25;
 
@@ -18,7 +18,7 @@ final class NominationOrder extends Random {
      * @param place of the node among the members, from 0.
      * @param members number of members.
      */
-    NominationOrder(final int place, final int members) {
+    public NominationOrder(final int place, final int members) {
         this.place = place;
         this.members = members;
     }

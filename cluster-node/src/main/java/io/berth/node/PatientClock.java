@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * for two heartbeats a pause counts as one heartbeat in the time that a cycle of the module begins
  * with. One thread.
  */
-final class PatientClock implements ClusterClock {
+public final class PatientClock implements ClusterClock {
     private final ClusterClock clock;
     private final Runnable cycle;
     private final long heartbeatNs;
@@ -24,7 +24,8 @@ final class PatientClock implements ClusterClock {
      * @param timings half the time-out of heartbeats is a pause.
      * @param cycle is told of each cycle before it begins.
      */
-    PatientClock(final ClusterClock clock, final FailoverTimings timings, final Runnable cycle) {
+    public PatientClock(
+            final ClusterClock clock, final FailoverTimings timings, final Runnable cycle) {
         this.clock = clock;
         this.cycle = cycle;
         heartbeatNs = timings.heartbeatIntervalNs();

@@ -4,7 +4,7 @@ import java.util.function.IntSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Runs a task between two duty cycles of the service, where no callback of Aeron is active. */
-record ReleasingIdleStrategy(IdleStrategy idling, IntSupplier task) implements IdleStrategy {
+public record ReleasingIdleStrategy(IdleStrategy idling, IntSupplier task) implements IdleStrategy {
     @Override
     public void idle(final int workCount) {
         idling.idle(workCount + task.getAsInt());

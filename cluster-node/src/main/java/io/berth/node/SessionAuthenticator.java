@@ -22,8 +22,8 @@ import org.agrona.collections.Long2ObjectHashMap;
  * Decides who gets a session. On the consensus module's thread, but for signatures: each takes
  * milliseconds, and hundreds of them would hold up the leader's heartbeats.
  */
-final class SessionAuthenticator implements Authenticator {
-    static final String REPLACED_WARNING =
+public final class SessionAuthenticator implements Authenticator {
+    public static final String REPLACED_WARNING =
             "warning: with -D"
                     + AUTHENTICATOR_SUPPLIER_PROP_NAME
                     + " keys cannot be verified, so nobody can connect while keys are required:"
@@ -57,7 +57,7 @@ final class SessionAuthenticator implements Authenticator {
     /**
      * @param checker checks signatures.
      */
-    SessionAuthenticator(
+    public SessionAuthenticator(
             final NodeConfiguration configuration,
             final NodeAccess access,
             final SessionLimits limits,
@@ -72,7 +72,7 @@ final class SessionAuthenticator implements Authenticator {
     }
 
     /** Whether Aeron's properties name another. */
-    static boolean isReplaced() {
+    public static boolean isReplaced() {
         return System.getProperty(AUTHENTICATOR_SUPPLIER_PROP_NAME) != null;
     }
 

@@ -12,7 +12,7 @@ import java.net.SocketException;
  * which with hundreds of sessions takes longer than the heartbeat timeout: the others elect again,
  * and the next one is as cold. Once warm it takes less than half as long.
  */
-final class SessionWarmUp {
+public final class SessionWarmUp {
     /** With fewer sessions a cold leader is in time; each start of a node would be longer. */
     static final int FROM_SESSIONS = 257;
 
@@ -24,7 +24,7 @@ final class SessionWarmUp {
     private SessionWarmUp() {}
 
     /** Whether a node that takes so many sessions is to be warmed up. */
-    static boolean isFor(final int maxSessions) {
+    public static boolean isFor(final int maxSessions) {
         return maxSessions >= FROM_SESSIONS;
     }
 
@@ -34,7 +34,7 @@ final class SessionWarmUp {
      * @param aeron of the node's media driver; its conductor's invoker, where it has one, is run by
      *     this thread.
      */
-    static void run(final Aeron aeron) {
+    public static void run(final Aeron aeron) {
         try (DatagramSocket nobody =
                 new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             final String channel =

@@ -31,7 +31,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * of an endpoint happens on the thread of the driver's sender: {@link #poll} has to be called
  * there.
  */
-final class SetupRepeater implements SendChannelEndpointSupplier {
+public final class SetupRepeater implements SendChannelEndpointSupplier {
     /** When after the driver's own frame, in milliseconds; nothing after its next one. */
     private static final long[] AFTER_MS = {2, 5, 10, 15, 20, 30, 40, 55, 70, 85};
 
@@ -41,7 +41,7 @@ final class SetupRepeater implements SendChannelEndpointSupplier {
     /**
      * @param waiter of the thread that runs the driver, null: it polls.
      */
-    SetupRepeater(final SocketWaiter waiter) {
+    public SetupRepeater(final SocketWaiter waiter) {
         this.waiter = waiter;
     }
 
@@ -79,7 +79,7 @@ final class SetupRepeater implements SendChannelEndpointSupplier {
     }
 
     /** Polls whenever the thread of this strategy idles. */
-    IdleStrategy pollingWhileIdle(final IdleStrategy strategy) {
+    public IdleStrategy pollingWhileIdle(final IdleStrategy strategy) {
         return new PollingIdleStrategy(strategy);
     }
 

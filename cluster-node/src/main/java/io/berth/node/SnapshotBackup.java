@@ -36,9 +36,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * functions and an empty log that begins there. A snapshot never changes, so the node runs on while
  * it is copied.
  */
-final class SnapshotBackup {
-    static final String CATALOG = "archive/archive.catalog";
-    static final String RECORDING_LOG = "cluster/" + RecordingLog.RECORDING_LOG_FILE_NAME;
+public final class SnapshotBackup {
+    public static final String CATALOG = "archive/archive.catalog";
+    public static final String RECORDING_LOG = "cluster/" + RecordingLog.RECORDING_LOG_FILE_NAME;
 
     /** The archive notes the end of a recording a moment after the snapshot is counted. */
     private static final long END_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -59,7 +59,7 @@ final class SnapshotBackup {
     private final Map<String, Long> segments = new LinkedHashMap<>();
 
     /** Takes the files of a backup, one after the other, the manifest last. */
-    interface Target {
+    public interface Target {
         void put(String name, Content content) throws IOException;
 
         /** Takes a file that never changes. */
@@ -71,14 +71,14 @@ final class SnapshotBackup {
     }
 
     /** Of one file. */
-    interface Content {
+    public interface Content {
         void writeTo(OutputStream out) throws IOException;
     }
 
     /**
      * @throws IOException also where the node has no snapshot.
      */
-    SnapshotBackup(final Path nodeDir) throws IOException {
+    public SnapshotBackup(final Path nodeDir) throws IOException {
         this.nodeDir = nodeDir;
         final Path clusterDir = nodeDir.resolve("cluster");
         final List<Long> positions = NodeLog.snapshots(clusterDir);
@@ -120,7 +120,7 @@ final class SnapshotBackup {
     /**
      * @param cell what the manifest calls the cell.
      */
-    void writeTo(final Target target, final String cell, final int node) throws IOException {
+    public void writeTo(final Target target, final String cell, final int node) throws IOException {
         for (final Map.Entry<String, Long> segment : segments.entrySet()) {
             target.put(segment.getKey(), out -> copy(segment.getKey(), segment.getValue(), out));
         }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * the log and the snapshots that nobody needs, and says when space is short. On a thread of its
  * own, which looks once a second and reads counters.
  */
-final class StorageKeeper implements AutoCloseable {
+public final class StorageKeeper implements AutoCloseable {
     private static final long INTERVAL_MS = 1_000;
     private static final long JOIN_MS = 10_000;
 
@@ -54,7 +54,7 @@ final class StorageKeeper implements AutoCloseable {
                 new BackgroundThread("berth-storage-" + configuration.nodeId(), JOIN_MS, this::run);
     }
 
-    static StorageKeeper startFor(final BerthNode.Context ctx) {
+    public static StorageKeeper startFor(final BerthNode.Context ctx) {
         if (!ctx.keepsStorage()) {
             return null;
         }

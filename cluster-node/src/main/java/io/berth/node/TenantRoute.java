@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Tells an owner how a tenant does. The leader alone answers, as it alone counts. */
-final class TenantRoute implements ControlRoute {
-    static final String PATH = "/tenant";
+public final class TenantRoute implements ControlRoute {
+    public static final String PATH = "/tenant";
 
     /** However many ask, the service rests so many times as long as it has copied. */
     private static final int REST = 20;
@@ -27,7 +27,7 @@ final class TenantRoute implements ControlRoute {
      */
     record Answer(int leader, long term, int nodes, long timeMs, TenantOverview tenant) {}
 
-    TenantRoute(final NodeConfiguration configuration, final ServiceWindow service) {
+    public TenantRoute(final NodeConfiguration configuration, final ServiceWindow service) {
         this.configuration = configuration;
         this.service = service;
     }

@@ -14,7 +14,7 @@ import org.agrona.SemanticVersion;
  * change that, so its check is loaded with the other name in it; from 1.52 on it is a setting,
  * {@code VersionValidator}.
  */
-final class TermVersionCheck {
+public final class TermVersionCheck {
     private static final String CHECK = "/io/aeron/cluster/AppVersionValidator.class";
 
     private TermVersionCheck() {}
@@ -24,7 +24,7 @@ final class TermVersionCheck {
      *
      * @return false where it came too late: this process then ends at a term of another level.
      */
-    static boolean install() {
+    public static boolean install() {
         try (InputStream in = TimerService.class.getResourceAsStream(CHECK)) {
             final byte[] changed =
                     replace(

@@ -14,7 +14,7 @@ import org.agrona.ErrorHandler;
  * after all, its log is shorter. The consensus module cuts the log but cannot take the entries
  * back, and never joins the new leader.
  */
-final class TruncationGuard {
+public final class TruncationGuard {
     private static final Pattern TRUNCATION =
             Pattern.compile("Truncating Cluster Log .* newPosition=(\\d+)");
 
@@ -28,7 +28,7 @@ final class TruncationGuard {
      * @param listener is told the new end of the log.
      * @param restartHook restarts the node.
      */
-    TruncationGuard(
+    public TruncationGuard(
             final LongSupplier appliedPosition,
             final LongConsumer listener,
             final Runnable restartHook,
@@ -40,7 +40,7 @@ final class TruncationGuard {
     }
 
     /** Told what goes wrong in the consensus module, on its thread. */
-    ErrorHandler errors(final ErrorHandler handler) {
+    public ErrorHandler errors(final ErrorHandler handler) {
         return problem -> {
             handler.onError(problem);
             if (problem instanceof ClusterEvent) {

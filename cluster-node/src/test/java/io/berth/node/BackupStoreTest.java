@@ -22,12 +22,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BackupStoreTest {
+public class BackupStoreTest {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
 
     @TempDir private Path dir;
 
-    static void fill(final SnapshotBackup.Target target) throws IOException {
+    public static void fill(final SnapshotBackup.Target target) throws IOException {
         final UnsafeBuffer catalog = new UnsafeBuffer(new byte[CatalogHeaderEncoder.BLOCK_LENGTH]);
         new CatalogHeaderEncoder()
                 .wrap(catalog, 0)

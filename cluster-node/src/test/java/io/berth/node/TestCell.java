@@ -15,14 +15,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Directories, ports and properties of the nodes of one test. */
-final class TestCell {
-    static final String HOST = "127.0.0.1";
+public final class TestCell {
+    public static final String HOST = "127.0.0.1";
 
     final Path dir;
     final int nodes;
-    final String members;
+    public final String members;
 
-    TestCell(final Path dir, final int nodes) throws IOException {
+    public TestCell(final Path dir, final int nodes) throws IOException {
         this.dir = dir;
         this.nodes = nodes;
         final FreePorts ports = new FreePorts();
@@ -41,7 +41,7 @@ final class TestCell {
         return dir.resolve("keys");
     }
 
-    Properties properties(final int node) {
+    public Properties properties(final int node) {
         final Properties properties = new Properties();
         properties.setProperty("berth.node.id", Integer.toString(node));
         properties.setProperty("berth.cluster.members", members);
@@ -54,12 +54,12 @@ final class TestCell {
         return properties;
     }
 
-    NodeConfiguration configuration(final int node) {
+    public NodeConfiguration configuration(final int node) {
         return NodeConfiguration.read(
                 new ProcessProperties(properties(node), Map.of(), new Properties()));
     }
 
-    Path write(final Properties properties) throws IOException {
+    public Path write(final Properties properties) throws IOException {
         final Path file = Files.createTempFile(dir, "node", ".properties");
         try (var writer = Files.newBufferedWriter(file)) {
             properties.store(writer, null);
@@ -71,7 +71,7 @@ final class TestCell {
      * Waits for a condition, doing {@code work} between looks; fails with {@code what} after {@code
      * seconds}.
      */
-    static void await(
+    public static void await(
             final int seconds,
             final Supplier<String> what,
             final Runnable work,

@@ -23,7 +23,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A plain cluster client that sends single messages and keeps what it is answered. */
-final class TestClient implements AutoCloseable, EgressListener {
+public final class TestClient implements AutoCloseable, EgressListener {
     private final MediaDriver driver;
     private final AeronCluster cluster;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[2048]);
@@ -37,7 +37,7 @@ final class TestClient implements AutoCloseable, EgressListener {
     long ignored;
     boolean initialised;
 
-    TestClient(final TestCell cell, final Path aeronDir) {
+    public TestClient(final TestCell cell, final Path aeronDir) {
         driver =
                 MediaDriver.launch(
                         new MediaDriver.Context()
@@ -127,7 +127,7 @@ final class TestClient implements AutoCloseable, EgressListener {
         send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + mark.encodedLength());
     }
 
-    void sendSetFeatureLevel(final int level) {
+    public void sendSetFeatureLevel(final int level) {
         final SetFeatureLevelEncoder set = new SetFeatureLevelEncoder();
         set.wrapAndApplyHeader(buffer, 0, header).correlationId(7).featureLevel(level);
         send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + set.encodedLength());
@@ -149,7 +149,7 @@ final class TestClient implements AutoCloseable, EgressListener {
         send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + invoke.encodedLength());
     }
 
-    void send(final DirectBuffer message, final int length) {
+    public void send(final DirectBuffer message, final int length) {
         TestCell.await(
                 10,
                 () -> "ingress takes a message",
@@ -157,7 +157,7 @@ final class TestClient implements AutoCloseable, EgressListener {
                 () -> cluster.offer(message, 0, length) > 0);
     }
 
-    void poll() {
+    public void poll() {
         cluster.pollEgress();
     }
 
@@ -176,7 +176,7 @@ final class TestClient implements AutoCloseable, EgressListener {
     }
 
     /** Asks again and again, as clients do, until an answer comes. */
-    void queryStatusUntilAnswered() {
+    public void queryStatusUntilAnswered() {
         final int from = templates.size();
         final long[] nextNs = {System.nanoTime()};
         TestCell.await(
