@@ -4,6 +4,8 @@ import io.aeron.cluster.client.AeronCluster;
 import io.berth.cluster.InitialiseCellMessage;
 import io.berth.cluster.ServiceCounters;
 import io.berth.config.BackgroundThread;
+import io.berth.node.access.NodeAccess;
+import io.berth.node.access.NodeSession;
 import io.berth.wire.Grant;
 import io.berth.wire.KeyOrder;
 import java.util.List;

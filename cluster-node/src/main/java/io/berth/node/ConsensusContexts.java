@@ -1,6 +1,8 @@
 package io.berth.node;
 
 import io.aeron.cluster.ConsensusModule;
+import io.berth.node.aeron.DueTimers;
+import io.berth.node.aeron.NominationOrder;
 import io.berth.transport.ProcessClock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -4,6 +4,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.berth.cluster.TermVersion;
+import io.berth.node.storage.EpochFiles;
 import io.berth.placement.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.berth.node;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.berth.node.repair.NodeRejoin;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,8 @@ import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
 import io.berth.control.ControlChannel;
 import io.berth.metrics.HttpAddress;
+import io.berth.node.access.AccessSettings;
+import io.berth.node.storage.BackupSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.transport.DriverDirectory;
 import io.berth.wire.Identity;

@@ -3,6 +3,7 @@ package io.berth.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.berth.node.control.ControlClient;
 import io.berth.placement.CellOverview;
 import io.berth.placement.CpuFigures;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.berth.ops.cluster;
 
-import io.berth.node.BackupManifest;
-import io.berth.node.EpochFiles;
-import io.berth.node.MissingCode;
-import io.berth.node.NodeRepair;
 import io.berth.node.disk.Recovery;
+import io.berth.node.repair.NodeRepair;
+import io.berth.node.storage.BackupManifest;
+import io.berth.node.storage.EpochFiles;
+import io.berth.node.storage.MissingCode;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.local.LocalCluster;

@@ -1,6 +1,6 @@
 package io.berth.ops.cluster;
 
-import io.berth.node.NodeControl;
+import io.berth.node.control.NodeControl;
 import io.berth.ops.Await;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalCluster;

@@ -1,6 +1,6 @@
 package io.berth.ops.cluster;
 
-import io.berth.node.NodeLog;
+import io.berth.node.storage.NodeLog;
 import io.berth.ops.CheckFailed;
 import java.io.IOException;
 import java.time.Duration;

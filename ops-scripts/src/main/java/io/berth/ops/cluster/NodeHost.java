@@ -2,12 +2,12 @@ package io.berth.ops.cluster;
 
 import io.berth.cluster.EntrySkip;
 import io.berth.cluster.FailedEntry;
-import io.berth.node.EpochFiles;
 import io.berth.node.FailedEntryFile;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeLocks;
 import io.berth.node.NodeStartException;
 import io.berth.node.SkipProperty;
+import io.berth.node.storage.EpochFiles;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.berth.ops.cluster;
 
 import io.berth.control.ControlException;
-import io.berth.node.ControlClient;
-import io.berth.node.NodeReport;
 import io.berth.node.RestartMode;
+import io.berth.node.control.ControlClient;
+import io.berth.node.control.NodeReport;
 import io.berth.ops.output.Errors;
 import java.io.IOException;
 import java.util.Optional;

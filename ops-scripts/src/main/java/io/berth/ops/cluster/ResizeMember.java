@@ -3,12 +3,12 @@ package io.berth.ops.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.code.CodeStore;
-import io.berth.node.EpochFiles;
-import io.berth.node.LogEnd;
 import io.berth.node.Membership;
-import io.berth.node.NodeRepair;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.Recovery;
+import io.berth.node.repair.LogEnd;
+import io.berth.node.repair.NodeRepair;
+import io.berth.node.storage.EpochFiles;
 import io.berth.ops.UserError;
 import io.berth.ops.cluster.ResizeTransfer.Part;
 import io.berth.ops.output.Errors;

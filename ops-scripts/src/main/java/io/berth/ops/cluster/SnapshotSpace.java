@@ -1,6 +1,6 @@
 package io.berth.ops.cluster;
 
-import io.berth.node.NodeControl;
+import io.berth.node.control.NodeControl;
 import io.berth.ops.CheckFailed;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.berth.ops.cluster;
 
 import io.berth.client.CellStatus;
 import io.berth.client.WorkerInfo;
-import io.berth.node.NodeRepair;
+import io.berth.node.repair.NodeRepair;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.cell.WorkerList;

@@ -1,13 +1,13 @@
 package io.berth.ops.cluster;
 
 import io.berth.code.CodeStore;
-import io.berth.node.BackupChecksums;
-import io.berth.node.BackupManifest;
-import io.berth.node.EpochFiles;
 import io.berth.node.Membership;
-import io.berth.node.NodeAccess;
-import io.berth.node.NodeRepair;
+import io.berth.node.access.NodeAccess;
 import io.berth.node.disk.DamageException;
+import io.berth.node.repair.NodeRepair;
+import io.berth.node.storage.BackupChecksums;
+import io.berth.node.storage.BackupManifest;
+import io.berth.node.storage.EpochFiles;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;

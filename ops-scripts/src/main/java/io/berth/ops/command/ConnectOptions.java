@@ -2,8 +2,8 @@ package io.berth.ops.command;
 
 import io.berth.client.transport.KeyFinder;
 import io.berth.code.CodeClient;
-import io.berth.node.NodeAccess;
 import io.berth.node.NodeConfiguration;
+import io.berth.node.access.NodeAccess;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.ClusterNodes;

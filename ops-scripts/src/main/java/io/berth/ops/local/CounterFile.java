@@ -4,7 +4,7 @@ import io.aeron.AeronCounters;
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.berth.node.NodeOperations;
-import io.berth.node.NodeReport;
+import io.berth.node.control.NodeReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;

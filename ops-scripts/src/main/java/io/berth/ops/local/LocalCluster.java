@@ -1,8 +1,8 @@
 package io.berth.ops.local;
 
 import io.berth.front.BerthFrontEnd;
-import io.berth.node.LocalControl;
-import io.berth.node.NodeControl;
+import io.berth.node.control.LocalControl;
+import io.berth.node.control.NodeControl;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.node.EpochFiles;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeLocks;
 import io.berth.node.SkipProperty;
+import io.berth.node.storage.EpochFiles;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import java.io.IOException;

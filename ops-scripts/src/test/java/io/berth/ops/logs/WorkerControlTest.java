@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.WorkerContact;
 import io.berth.metrics.HttpServers;
-import io.berth.node.WorkerControlClient;
+import io.berth.node.control.WorkerControlClient;
 import io.berth.placement.CellDirectory;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.transport.FreePorts;

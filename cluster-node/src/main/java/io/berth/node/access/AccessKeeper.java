@@ -1,0 +1,125 @@
+package io.berth.node.access;
+
+import io.aeron.cluster.client.AeronCluster;
+import io.berth.cluster.AccessView;
+import io.berth.cluster.ServiceCounters;
+import io.berth.config.BackgroundThread;
+import io.berth.node.BerthNode;
+import io.berth.node.NodeOperations;
+import io.berth.wire.AccessList;
+import io.berth.wire.KeyOrder;
+import java.io.IOException;
+import java.util.List;
+import org.agrona.ExpandableArrayBuffer;
+
+/**
+ * Once a node has applied the log: keeps the keys in force in its directory, and enrols its own key
+ * when the cell has a use for it. On a thread of its own.
+ */
+public final class AccessKeeper implements AutoCloseable {
+    private static final long START_POLL_MS = 100;
+    private static final long POLL_MS = 500;
+    private static final long JOIN_MS = 5_000;
+
+    private final BerthNode.Context ctx;
+    private final NodeAccess access;
+    private final BackgroundThread thread =
+            new BackgroundThread("berth-access", JOIN_MS, this::run);
+    private AccessList kept;
+    private boolean hasComplained;
+
+    private AccessKeeper(final BerthNode.Context ctx) {
+        this.ctx = ctx;
+        access = ctx.access();
+    }
+
+    public static AccessKeeper startFor(final BerthNode.Context ctx) {
+        final AccessKeeper keeper = new AccessKeeper(ctx);
+        keeper.thread.start();
+        return keeper;
+    }
+
+    private void run() {
+        try (NodeOperations node = NodeOperations.open(ctx.configuration().aeronDir())) {
+            while (!access.view().isInitialised() || !node.status().isSettled()) {
+                if (thread.pause(START_POLL_MS)) {
+                    return;
+                }
+            }
+            // An election may end before the service has applied what the node has caught up on.
+            final long committed = node.status().commitPosition();
+            while (ctx.window().position() < committed) {
+                if (thread.pause(START_POLL_MS)) {
+                    return;
+                }
+            }
+            do {
+                final AccessList list = access.inForce();
+                if (list != kept) {
+                    keep(list);
+                }
+                if (access.view().wantsNodeKey()
+                        && list.find(access.identity().publicKey()) == null
+                        && node.status().isSettled()) {
+                    enrol();
+                }
+                final List<String> removed = list.nodesOtherThan(ctx.configuration().memberIds());
+                if (!removed.isEmpty()
+                        && node.status().isLeader()
+                        && node.counter(ServiceCounters.Kind.FEATURE_LEVEL)
+                                >= AccessView.NODE_REMOVAL_LEVEL) {
+                    forget(removed);
+                }
+            } while (!thread.pause(POLL_MS));
+        }
+    }
+
+    private void keep(final AccessList list) {
+        try {
+            access.keep(list);
+            if (list.isRequired() != (kept != null && kept.isRequired())) {
+                ctx.log()
+                        .accept(
+                                list.isRequired()
+                                        ? "keys are required"
+                                        : "keys are not required any more");
+                if (list.isRequired() && SessionAuthenticator.isReplaced()) {
+                    ctx.log().accept(SessionAuthenticator.REPLACED_WARNING);
+                }
+            }
+            kept = list;
+            hasComplained = false;
+        } catch (final IOException failure) {
+            if (!hasComplained) {
+                ctx.log().accept("could not save the access list to disk: " + failure.getMessage());
+            }
+            hasComplained = true;
+        }
+    }
+
+    private void enrol() {
+        try {
+            NodeSession.connect(ctx.configuration(), access.identity()).close();
+        } catch (final RuntimeException ignored) {
+            // An election or a full session table: tried again until the cell knows the key.
+        }
+    }
+
+    /** Takes the keys of nodes that a resize or a restore has removed off the list. */
+    private void forget(final List<String> removed) {
+        try (AeronCluster session = NodeSession.connect(ctx.configuration(), access.identity())) {
+            final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
+            for (final String name : removed) {
+                session.offer(message, 0, KeyOrder.withdraw(name, false).write(message));
+            }
+            thread.pause(POLL_MS);
+        } catch (final RuntimeException ignored) {
+            // This is tried again for as long as the keys are on the list.
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

@@ -1,0 +1,43 @@
+package io.berth.node.access;
+
+import io.berth.config.ConfigurationException;
+import io.berth.config.ProcessProperties;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.wire.Grant;
+import io.berth.wire.PublicKey;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * What a node is told about who gets in.
+ *
+ * @param firstOperator with which a new cell begins, and requires keys; null: it begins open.
+ * @param sources hosts that nodes send from, besides those of the members.
+ */
+public record AccessSettings(Grant firstOperator, List<String> sources) {
+    private static final String OPERATOR = "berth.keys.operator";
+    static final String SOURCES = "berth.cluster.sources";
+
+    public static AccessSettings read(final ProcessProperties properties) {
+        final List<String> sources =
+                Arrays.stream(properties.text(SOURCES, "").split("[,;\\s]+"))
+                        .filter(host -> !host.isEmpty())
+                        .toList();
+        for (final String host : sources) {
+            if (!host.matches("[\\w.-]+|\\[?[\\p{XDigit}]*:[\\p{XDigit}]*:[\\p{XDigit}:.]*]?")) {
+                throw ProcessProperties.bad(
+                        SOURCES, host, "addresses or host names, without port or mask");
+            }
+        }
+        final String operator = properties.text(OPERATOR);
+        try {
+            return new AccessSettings(
+                    operator == null
+                            ? null
+                            : Grant.of("operator", PublicKey.parse(operator), KeyRole.OPERATOR),
+                    sources);
+        } catch (final IllegalArgumentException problem) {
+            throw new ConfigurationException(OPERATOR + ": " + problem.getMessage());
+        }
+    }
+}

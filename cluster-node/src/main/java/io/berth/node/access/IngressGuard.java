@@ -1,0 +1,153 @@
+package io.berth.node.access;
+
+import io.aeron.ControlledFragmentAssembler;
+import io.aeron.Image;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.ChallengeResponseDecoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
+import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
+import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.Header;
+import io.berth.node.aeron.AeronFields;
+import io.berth.schemas.protocol.ResumeSessionDecoder;
+import io.berth.wire.SessionCredentials;
+import java.security.MessageDigest;
+import java.util.UUID;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * Ties each session to the publication of its peer. Aeron takes a message for that of whichever
+ * session it names, and session ids are counted up: anybody could speak as an operator who has
+ * logged in. On the consensus module's thread; a message costs one look-up.
+ */
+public final class IngressGuard implements ControlledFragmentHandler {
+    /** The same in every message to the ingress but the request for a session. */
+    private static final int SESSION_ID =
+            MessageHeaderDecoder.ENCODED_LENGTH
+                    + SessionMessageHeaderDecoder.clusterSessionIdEncodingOffset();
+
+    private static final int RESUME_LENGTH =
+            AeronCluster.SESSION_HEADER_LENGTH
+                    + MessageHeaderDecoder.ENCODED_LENGTH
+                    + ResumeSessionDecoder.BLOCK_LENGTH;
+
+    private final NodeAccess access;
+    private final Long2ObjectHashMap<Image> images = new Long2ObjectHashMap<>();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final SessionConnectRequestDecoder request = new SessionConnectRequestDecoder();
+    private ControlledFragmentHandler consensus;
+    private Image requester;
+    private String responseChannel = "";
+
+    public IngressGuard(final NodeAccess access) {
+        this.access = access;
+    }
+
+    /**
+     * Puts it before the consensus module, which has no setting for that. Has to come before the
+     * module's first election ends.
+     */
+    public void install(final ConsensusModule module) {
+        final Object adapter =
+                AeronFields.read(AeronFields.read(module, "conductor"), "ingressAdapter");
+        final String assembler = "udpFragmentAssembler";
+        consensus = ((ControlledFragmentAssembler) AeronFields.read(adapter, assembler)).delegate();
+        AeronFields.write(adapter, assembler, new IngressAssembler(this));
+    }
+
+    /** Of the request for a session that is in hand. */
+    String responseChannel() {
+        return responseChannel;
+    }
+
+    /** The request in hand has got this id. */
+    void bindToRequest(final long sessionId) {
+        if (requester != null) {
+            bind(sessionId, requester);
+        }
+    }
+
+    /** A publication has one session at a time, which bounds what is kept here. */
+    private void bind(final long sessionId, final Image image) {
+        images.values().removeIf(other -> other == image || other.isClosed());
+        images.put(sessionId, image);
+    }
+
+    @Override
+    public Action onFragment(
+            final DirectBuffer buffer, final int offset, final int length, final Header frame) {
+        return length >= SESSION_ID + Long.BYTES
+                        && passes(buffer, offset, length, (Image) frame.context())
+                ? consensus.onFragment(buffer, offset, length, frame)
+                : Action.CONTINUE;
+    }
+
+    private boolean passes(
+            final DirectBuffer buffer, final int offset, final int length, final Image image) {
+        if (header.wrap(buffer, offset).templateId() == SessionConnectRequestDecoder.TEMPLATE_ID) {
+            requester = image;
+            if (!holdsItsTexts(
+                    length,
+                    header.version() >= SessionConnectRequestDecoder.clientInfoSinceVersion()
+                            ? 3
+                            : 2)) {
+                return false;
+            }
+            responseChannel = request.wrapAndApplyHeader(buffer, offset, header).responseChannel();
+            return true;
+        }
+        if (header.templateId() == ChallengeResponseDecoder.TEMPLATE_ID
+                && !holdsItsTexts(length, 1)) {
+            return false;
+        }
+        final long sessionId = buffer.getLong(offset + SESSION_ID, MessageHeaderDecoder.BYTE_ORDER);
+        if (length == RESUME_LENGTH
+                && header.templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID
+                && header.wrap(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH).templateId()
+                        == ResumeSessionDecoder.TEMPLATE_ID) {
+            resume(sessionId, image);
+            return false; // the log holds no ticket
+        }
+        // Where no key is required, a stranger may do all that any session may.
+        return !access.inForce().isRequired() || images.get(sessionId) == image;
+    }
+
+    /**
+     * Aeron makes an array of whichever length a message claims: a stranger could have a node run
+     * out of memory.
+     */
+    private boolean holdsItsTexts(final int length, final int texts) {
+        long end = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+        for (int i = 0; i < texts; i++) {
+            if (end + Integer.BYTES > length) {
+                return false;
+            }
+            end +=
+                    Integer.BYTES
+                            + Integer.toUnsignedLong(
+                                    header.buffer()
+                                            .getInt(
+                                                    header.offset() + (int) end,
+                                                    MessageHeaderDecoder.BYTE_ORDER));
+        }
+        return end <= length;
+    }
+
+    private void resume(final long sessionId, final Image image) {
+        final ResumeSessionDecoder message =
+                new ResumeSessionDecoder()
+                        .wrap(
+                                header.buffer(),
+                                header.offset() + MessageHeaderDecoder.ENCODED_LENGTH,
+                                ResumeSessionDecoder.BLOCK_LENGTH,
+                                ResumeSessionDecoder.SCHEMA_VERSION);
+        if (MessageDigest.isEqual(
+                access.view().ticketHash(sessionId),
+                SessionCredentials.hash(new UUID(message.ticketHigh(), message.ticketLow())))) {
+            bind(sessionId, image);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.berth.node.access;
+
+import io.aeron.CommonContext;
+import io.aeron.driver.media.UdpChannel;
+import io.berth.config.BackgroundThread;
+import io.berth.node.MemberEndpoints;
+import io.berth.node.NodeConfiguration;
+import io.berth.node.NodeLocks;
+import io.berth.node.repair.NodeRejoin;
+import io.berth.transport.SourceFilter;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Has every port of a node but its ingress hear the members alone: archive and consensus ask nobody
+ * for a key. A datagram of a stranger has the members' names looked up again, on another thread, as
+ * one may have moved.
+ *
+ * <p>Version 0.1 heard everybody, so its nodes may send from any address. A node that began with
+ * such data only warns, until its cell requires keys or the sources are set.
+ */
+public final class MemberSources implements SourceFilter {
+    private static final long LOOK_UP_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int MOST_TOLD = 32;
+
+    // Empty files in the node's directory, one of which its first start leaves.
+    private static final String CHECKED = "sources-checked";
+    private static final String UNCHECKED = "sources-unchecked";
+
+    private final NodeAccess access;
+    private final boolean alwaysDrops;
+    private final String ingress;
+    private final Set<String> hosts = new HashSet<>();
+    private final Consumer<String> log;
+    private final Executor resolver = BackgroundThread.onDemand("berth-member-names");
+    private final Map<String, List<InetAddress>> resolved = new HashMap<>();
+    private final Set<String> told = new HashSet<>();
+    private volatile Set<InetAddress> members;
+    private volatile boolean isLookingUp;
+    private long lookedUpNs = System.nanoTime() - LOOK_UP_NS;
+
+    public MemberSources(
+            final NodeConfiguration configuration,
+            final NodeAccess access,
+            final Consumer<String> log) {
+        this.access = access;
+        this.log = log;
+        alwaysDrops =
+                beganEmpty(configuration.nodeDir()) || !configuration.access().sources().isEmpty();
+        ingress = configuration.self().ingress();
+        hosts.addAll(configuration.access().sources());
+        for (final MemberEndpoints member : configuration.members()) {
+            for (final String[] endpoint : member.endpoints()) {
+                hosts.add(MemberEndpoints.host(endpoint[1]));
+            }
+        }
+        lookUp();
+    }
+
+    /** Kept, because neither a raised feature level nor a fetched log changes the network. */
+    private boolean beganEmpty(final Path nodeDir) {
+        final boolean wasEmpty =
+                Files.exists(nodeDir.resolve(CHECKED))
+                        || !Files.exists(nodeDir.resolve(UNCHECKED))
+                                && !NodeRejoin.hasData(nodeDir);
+        final Path mark = nodeDir.resolve(wasEmpty ? CHECKED : UNCHECKED);
+        try {
+            if (!Files.isDirectory(nodeDir)) {
+                Files.createDirectories(nodeDir);
+            }
+            Files.write(mark, new byte[0]);
+        } catch (final IOException failure) {
+            log.accept("warning: " + mark + " can't be written: " + NodeLocks.reason(failure));
+        }
+        return wasEmpty;
+    }
+
+    private boolean drops() {
+        return alwaysDrops || access.logRequiresKeys();
+    }
+
+    @Override
+    public Predicate<InetAddress> of(final UdpChannel channel) {
+        return ingress.equals(channel.channelUri().get(CommonContext.ENDPOINT_PARAM_NAME))
+                ? source -> true
+                : source -> isMember(source) || !drops();
+    }
+
+    private boolean isMember(final InetAddress source) {
+        if (members.contains(source)) {
+            return true;
+        }
+        if (!isLookingUp && System.nanoTime() - lookedUpNs >= LOOK_UP_NS) {
+            isLookingUp = true;
+            lookedUpNs = System.nanoTime();
+            resolver.execute(() -> onStranger(source));
+        }
+        return false;
+    }
+
+    private void onStranger(final InetAddress source) {
+        lookUp();
+        final String what =
+                source.getHostAddress()
+                        + " sends to node-only ports; if that address belongs to a node, add it to "
+                        + AccessSettings.SOURCES;
+        final String line =
+                drops()
+                        ? "dropping packets: " + what
+                        : "warning: "
+                                + what
+                                + " before keys are required, or its packets will be dropped";
+        if (!members.contains(source) && told.size() < MOST_TOLD && told.add(line)) {
+            log.accept(line);
+        }
+        isLookingUp = false;
+    }
+
+    private void lookUp() {
+        for (final String host : hosts) {
+            try {
+                resolved.put(host, List.of(InetAddress.getAllByName(host)));
+            } catch (final UnknownHostException ignored) {
+                // What was known of it goes on counting.
+            }
+        }
+        final Set<InetAddress> all = new HashSet<>();
+        resolved.values().forEach(all::addAll);
+        if (all.stream().anyMatch(InetAddress::isLoopbackAddress)) {
+            // What goes to any address of loopback comes from this one.
+            all.add(InetAddress.getLoopbackAddress());
+        }
+        members = all;
+    }
+}

@@ -1,0 +1,90 @@
+package io.berth.node.access;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.security.CredentialsSupplier;
+import io.aeron.security.NullCredentialsSupplier;
+import io.berth.cluster.Principal;
+import io.berth.node.MemberEndpoints;
+import io.berth.node.NodeConfiguration;
+import io.berth.transport.DriverSetup;
+import io.berth.wire.Identity;
+import io.berth.wire.SessionCredentials;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A session of a node with its own cell. A node needs nobody to let it in: it has the challenge
+ * sent to its archive's port, where it alone hears it. So a host that replaces another joins with
+ * the same settings.
+ */
+public final class NodeSession {
+    private NodeSession() {}
+
+    /**
+     * Blocks for seconds at most, and throws where there is no session then.
+     *
+     * @param identity null: without a key.
+     */
+    public static AeronCluster connect(
+            final NodeConfiguration configuration, final Identity identity) {
+        final MemberEndpoints self = configuration.self();
+        return AeronCluster.connect(
+                new AeronCluster.Context()
+                        .aeron(
+                                Aeron.connect(
+                                        DriverSetup.newClientContext(
+                                                        configuration.aeronDir().toString())
+                                                .errorHandler(error -> {})))
+                        .ownsAeronClient(true)
+                        .ingressChannel("aeron:udp?term-length=64k")
+                        .ingressEndpoints(MemberEndpoints.ingressEndpoints(configuration.members()))
+                        .egressChannel(
+                                channelTo(
+                                        identity == null
+                                                ? MemberEndpoints.host(self.ingress()) + ":0"
+                                                : self.archive()))
+                        .egressStreamId(SessionCredentials.newAnswerStream())
+                        .credentialsSupplier(
+                                identity == null
+                                        ? new NullCredentialsSupplier()
+                                        : new Signer(identity))
+                        .messageTimeoutNs(TimeUnit.SECONDS.toNanos(3))
+                        .errorHandler(error -> {}));
+    }
+
+    /**
+     * The member that alone hears a response channel, or {@link Principal#NO_NODE}. Any further
+     * parameter might lead elsewhere.
+     */
+    static int memberAt(final String responseChannel, final List<MemberEndpoints> members) {
+        for (final MemberEndpoints member : members) {
+            if (partsOf(channelTo(member.archive())).equals(partsOf(responseChannel))) {
+                return member.id();
+            }
+        }
+        return Principal.NO_NODE;
+    }
+
+    private static List<String> partsOf(final String channel) {
+        return Arrays.stream(channel.split("(?<=\\?)|\\|")).sorted().toList();
+    }
+
+    private static String channelTo(final String endpoint) {
+        return "aeron:udp?term-length=64k|rejoin=false|endpoint=" + endpoint;
+    }
+
+    private record Signer(Identity identity) implements CredentialsSupplier {
+        @Override
+        public byte[] encodedCredentials() {
+            return SessionCredentials.request(false, identity.publicKey());
+        }
+
+        @Override
+        public byte[] onChallenge(final byte[] challenge) {
+            return SessionCredentials.response(identity, challenge, UUID.randomUUID());
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.berth.node.aeron;
+
+import io.berth.config.BackgroundThread;
+import io.berth.node.BerthNode;
+import io.berth.node.NodeOperations;
+import io.berth.node.NodeStatus;
+import io.berth.transport.ClockWatch;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Has a node end whose election stands still ({@link ElectionWatch}), so that its supervisor starts
+ * it again: a new start canvasses, and finds the leader there is. Time counts by the {@link
+ * WorkingClock}: on a machine that is too busy another start would only take more of it. Reads
+ * counters on a thread of its own, and watches the machine's clock meanwhile.
+ */
+public final class ElectionWatchdog implements AutoCloseable {
+    private static final long INTERVAL_MS = 500;
+    private static final long JOIN_MS = 5_000;
+
+    private final BerthNode.Context ctx;
+    private final ElectionWatch watch;
+    private final BackgroundThread thread;
+
+    private ElectionWatchdog(final BerthNode.Context ctx) {
+        this.ctx = ctx;
+        watch = new ElectionWatch(ctx.configuration().electionLimitNs());
+        thread =
+                new BackgroundThread(
+                        "berth-election-watch-" + ctx.configuration().nodeId(), JOIN_MS, this::run);
+    }
+
+    public static ElectionWatchdog startFor(final BerthNode.Context ctx) {
+        final ElectionWatchdog watchdog = new ElectionWatchdog(ctx);
+        watchdog.thread.start();
+        return watchdog;
+    }
+
+    private void run() {
+        try (NodeOperations operations = NodeOperations.open(ctx.configuration().aeronDir())) {
+            final ClockWatch machineClock = new ClockWatch();
+            final WorkingClock clock = new WorkingClock(System.nanoTime(), processorNs());
+            long nowNs = 0;
+            while (!thread.pause(INTERVAL_MS)) {
+                machineClock.look(ctx.log());
+                final NodeStatus status = operations.status();
+                if (!status.isSettled()) {
+                    // Only an election is timed: what the process has used is dear to ask for.
+                    nowNs = clock.advance(System.nanoTime(), processorNs());
+                }
+                if (watch.isStuck(
+                        nowNs, status.electionState(), status.commitPosition(), status.entries())) {
+                    ctx.log()
+                            .accept(
+                                    "the election is stalled in "
+                                            + watch.state()
+                                            + " at position "
+                                            + status.commitPosition()
+                                            + " for more than "
+                                            + TimeUnit.NANOSECONDS.toSeconds(watch.limitNs())
+                                            + " s: this node exits and must be restarted");
+                    ctx.terminationHook().run();
+                    return;
+                }
+            }
+        }
+    }
+
+    private static long processorNs() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .map(Duration::toNanos)
+                .orElseGet(System::nanoTime);
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

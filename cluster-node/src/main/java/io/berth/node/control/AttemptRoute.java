@@ -1,0 +1,136 @@
+package io.berth.node.control;
+
+import io.berth.cluster.ServiceWindow;
+import io.berth.cluster.WorkerContact;
+import io.berth.control.ControlException;
+import io.berth.placement.CallJournal;
+import io.berth.repeat.Look;
+import io.berth.repeat.Search;
+import io.berth.repeat.Sighting;
+import io.berth.schemas.protocol.WorkerState;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+
+/** Takes a look for the attempts at a request to all workers, or to the one that runs it. */
+public final class AttemptRoute implements ControlRoute {
+    private static final Duration LIMIT = Duration.ofSeconds(4);
+    private static final int AT_A_TIME = 64;
+
+    private final ServiceWindow service;
+    private final BooleanSupplier isSettled;
+
+    public AttemptRoute(final ServiceWindow service, final BooleanSupplier isSettled) {
+        this.service = service;
+        this.isSettled = isSettled;
+    }
+
+    @Override
+    public void serve(final ControlRequest request) throws IOException {
+        final String tenant = request.parameter("tenant");
+        request.requireCaller(tenant);
+        final long only = request.number("worker");
+        // A node that is cut off hears of no new worker, and would miss a run there.
+        if (only == 0 && !isSettled.getAsBoolean()) {
+            throw new ControlException(ControlException.BUSY, "it is neither leader nor follower");
+        }
+        // In this order: who joins meanwhile is asked needlessly, who is lost meanwhile counts.
+        final long roster =
+                service.look(
+                        journal ->
+                                Look.rosterOf(
+                                        journal.directory().cellEpoch(),
+                                        journal.directory().registrationEpoch()));
+        final List<WorkerContact> workers =
+                service.workers().stream()
+                        .filter(
+                                one ->
+                                        one.worker().state() != WorkerState.DEAD
+                                                && (only == 0 || one.worker().id() == only))
+                        .toList();
+        final long sinceLossMs =
+                TimeUnit.NANOSECONDS.toMillis(service.look(CallJournal::sinceWorkerLostNs));
+        final Look look =
+                new Look(
+                        Look.requestOf(tenant, request.parameter("request")),
+                        (int) request.number("attempt"),
+                        request.number("reach"),
+                        0,
+                        roster);
+        final Search search = new Search(roster, only != 0 || sinceLossMs <= look.reachMs());
+        for (int first = 0; first < workers.size(); first += AT_A_TIME) {
+            if (isFound(
+                    workers.subList(first, Math.min(first + AT_A_TIME, workers.size())),
+                    look,
+                    search,
+                    request)) {
+                return;
+            }
+        }
+        request.answer(search.sighting().toBytes(new byte[0]));
+    }
+
+    /** Answers as soon as one has the run: a worker that hangs is then not waited for. */
+    private static boolean isFound(
+            final List<WorkerContact> workers,
+            final Look look,
+            final Search search,
+            final ControlRequest request)
+            throws IOException {
+        final List<CompletableFuture<InputStream>> open = new ArrayList<>();
+        for (final WorkerContact one : workers) {
+            open.add(
+                    WorkerControlClient.ask(
+                                    one, Look.PATH, look.to(one.worker().id()).toBytes(), LIMIT)
+                            .exceptionally(silence -> InputStream.nullInputStream()));
+        }
+        try {
+            while (!open.isEmpty()) {
+                try (InputStream answer = next(open)) {
+                    search.add(read(answer));
+                    if (search.sighting().isRun()) {
+                        final OutputStream out = request.stream();
+                        out.write(search.sighting().toBytes(new byte[0]));
+                        answer.transferTo(out);
+                        return true;
+                    }
+                    drain(answer);
+                }
+            }
+            return false;
+        } finally {
+            open.forEach(late -> late.thenAccept(CloseHelper::quietClose));
+        }
+    }
+
+    private static InputStream next(final List<CompletableFuture<InputStream>> open) {
+        final Object answer =
+                CompletableFuture.anyOf(open.toArray(CompletableFuture<?>[]::new)).join();
+        open.removeIf(one -> one.getNow(null) == answer);
+        return (InputStream) answer;
+    }
+
+    private static Sighting read(final InputStream answer) {
+        try {
+            return Sighting.read(answer);
+        } catch (final IOException cutOff) {
+            return Sighting.NONE;
+        }
+    }
+
+    /** Only a connection whose answer was read to its end is used again. */
+    private static void drain(final InputStream answer) {
+        try {
+            answer.read();
+        } catch (final IOException cutOff) {
+            // what it had to say is counted
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.berth.node.control;
+
+import io.berth.cluster.AuditLog;
+import io.berth.cluster.ServiceCounters;
+import io.berth.control.ControlException;
+import io.berth.control.ControlJson;
+import io.berth.node.BerthNode;
+import io.berth.node.NodeOperations;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.wire.Grant;
+import java.io.IOException;
+import java.util.function.Predicate;
+
+/** Serves the audit log. Only the leader does, because a follower may lack the newest changes. */
+public final class AuditRoute implements ControlRoute {
+    private final BerthNode.Context node;
+
+    public AuditRoute(final BerthNode.Context node) {
+        this.node = node;
+    }
+
+    @Override
+    public void serve(final ControlRequest request) throws IOException {
+        final Predicate<String> tenants = visible(request.grant(), request.parameter("tenant"));
+        try (NodeOperations counters = NodeOperations.open(node.configuration().aeronDir())) {
+            if (!counters.status().isLeader()) {
+                throw new ControlException(ControlException.BUSY, "it is not the leader");
+            }
+            if (counters.counter(ServiceCounters.Kind.FEATURE_LEVEL) < AuditLog.LEVEL) {
+                throw new ControlException(
+                        ControlException.NOT_FOUND,
+                        "the audit log needs feature level 3; 'berth cluster status' shows how to raise the level");
+            }
+        }
+        final AuditLog log = node.access().view().audit();
+        request.answer(
+                ControlJson.write(
+                        log.page(
+                                tenants,
+                                request.number("since"),
+                                request.number("until"),
+                                request.number("before"))));
+    }
+
+    /**
+     * Returns the tenants whose entries are shown.
+     *
+     * @param grant the key of the reader; null in a cluster that requires none.
+     * @param asked the tenant that was asked for; empty for all that the reader may see.
+     */
+    static Predicate<String> visible(final Grant grant, final String asked)
+            throws ControlException {
+        if (grant == null || grant.mayDoEverything()) {
+            return asked.isEmpty() ? tenant -> true : asked::equals;
+        }
+        if (grant.role() != KeyRole.OWNER || !asked.isEmpty() && !grant.tenants().contains(asked)) {
+            throw new ControlException(
+                    ControlException.REFUSED,
+                    "this needs the key of an operator or of an owner of the tenant: pass its"
+                            + " file with --key or BERTH_KEY");
+        }
+        return asked.isEmpty() ? grant.tenants()::contains : asked::equals;
+    }
+}

@@ -1,0 +1,93 @@
+package io.berth.node.control;
+
+import io.berth.code.CodeClient;
+import io.berth.code.CodeKey;
+import io.berth.code.CodeQuota;
+import io.berth.code.CodeStore;
+import io.berth.code.Manifest;
+import io.berth.control.ControlException;
+import io.berth.control.Fields;
+import io.berth.node.NodeConfiguration;
+import io.berth.schemas.protocol.KeyRole;
+import java.io.IOException;
+import java.util.concurrent.Semaphore;
+
+/**
+ * The store of a node as {@link CodeClient} asks it. Owners read and write their tenants' code,
+ * workers read all, callers nothing.
+ */
+final class CodeRoutes {
+    private final NodeConfiguration configuration;
+    private final CodeStore store;
+    private final Quotas quotas;
+
+    /** Bounds the pieces in the heap. */
+    private final Semaphore pieces = new Semaphore(16, true);
+
+    /** Looks up the code quota of a tenant in MB; 0 means that it has none. */
+    interface Quotas {
+        long of(String tenant) throws IOException;
+    }
+
+    CodeRoutes(final NodeConfiguration configuration, final CodeStore store, final Quotas quotas) {
+        this.quotas = quotas;
+        this.configuration = configuration;
+        this.store = store;
+    }
+
+    void addTo(final ControlServer control) {
+        control.route(CodeClient.NODES, this::nodes);
+        control.route(CodeClient.OFFER, this::offer);
+        control.route(CodeClient.PIECE, this::piece);
+        control.route(CodeClient.GET, this::get);
+    }
+
+    private void nodes(final ControlRequest request) throws IOException {
+        request.answer(
+                new Fields()
+                        .with("node", configuration.nodeId())
+                        .with("ingress", configuration.ingress()));
+    }
+
+    private void offer(final ControlRequest request) throws IOException {
+        final CodeKey key = key(request);
+        request.requireOwner(key.tenant());
+        final long length = request.number("length");
+        final boolean isDocument =
+                length <= Manifest.MOST_BYTES && "1".equals(request.parameter("document"));
+        final CodeQuota quota = new CodeQuota(quotas.of(key.tenant()), isDocument);
+        request.answer(new Fields().with("upload", store.offer(key, length, quota)));
+    }
+
+    private void piece(final ControlRequest request) throws IOException {
+        final CodeKey key = key(request);
+        request.requireOwner(key.tenant());
+        pieces.acquireUninterruptibly();
+        try {
+            final boolean isStored =
+                    store.write(
+                            key,
+                            request.number("upload"),
+                            request.number("offset"),
+                            request.body());
+            request.answer(new Fields().with("stored", isStored ? 1 : 0));
+        } finally {
+            pieces.release();
+        }
+    }
+
+    private void get(final ControlRequest request) throws IOException {
+        final CodeKey key = key(request);
+        if (request.grant() == null || request.grant().role() != KeyRole.WORKER) {
+            request.requireOwner(key.tenant());
+        }
+        if (!store.has(key)) {
+            throw new ControlException(ControlException.NOT_FOUND, "it is not there");
+        }
+        store.read(key, request.stream());
+    }
+
+    private static CodeKey key(final ControlRequest request) {
+        return new CodeKey(request.parameter("tenant"), request.parameter("digest"));
+    }
+}

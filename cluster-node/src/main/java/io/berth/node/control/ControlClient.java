@@ -1,0 +1,124 @@
+package io.berth.node.control;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.control.ControlChannel;
+import io.berth.control.ControlJson;
+import io.berth.control.Fields;
+import io.berth.node.RestartMode;
+import io.berth.node.storage.BackupDirectory;
+import io.berth.node.storage.BackupManifest;
+import io.berth.node.storage.NodeLog;
+import io.berth.placement.CellOverview;
+import io.berth.placement.CpuFigures;
+import io.berth.wire.Identity;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/** Asks one node for what operators need. Every wait is bounded. Any thread. */
+public final class ControlClient implements NodeControl {
+
+    private static final int REPORT_MS = 5_000;
+    private static final int WORK_MS = 30_000;
+
+    private final ControlChannel channel;
+
+    /**
+     * @param address the node's ingress, {@code host:port}.
+     * @param identity who asks; null: somebody without a key.
+     */
+    public ControlClient(final String address, final Identity identity) {
+        channel = new ControlChannel(address, () -> identity);
+    }
+
+    /** Where it asks. */
+    public String address() {
+        return channel.address();
+    }
+
+    /** The cell as this node has it. */
+    public CellOverview overview() throws IOException {
+        try (InputStream in = channel.open("/overview", null, REPORT_MS)) {
+            return readOverview(in.readNBytes(ControlJson.MOST_BYTES));
+        }
+    }
+
+    /** A node of release 0.2 sends no load, which is then unknown. */
+    public static CellOverview readOverview(final byte[] json) throws IOException {
+        final ObjectNode cell = ControlJson.read(json, ObjectNode.class);
+        cell.putIfAbsent("load", cell.pojoNode(CellOverview.FleetLoad.UNKNOWN));
+        for (final JsonNode worker : cell.path("workers")) {
+            if (worker instanceof ObjectNode fields) {
+                fields.putIfAbsent("cpu", cell.pojoNode(CpuFigures.UNKNOWN));
+            }
+        }
+        return ControlJson.read(ControlJson.write(cell), CellOverview.class);
+    }
+
+    /** Who the node is, and its counters. */
+    public NodeReport report() throws IOException {
+        return NodeReport.of(ask("/report", REPORT_MS));
+    }
+
+    /**
+     * Has the node restart; returns before it has ended.
+     *
+     * @param run of its last report.
+     */
+    public RestartMode restart(final long run) throws IOException {
+        return RestartMode.EXIT.name().equals(ask("/restart?" + run, WORK_MS).text("mode"))
+                ? RestartMode.EXIT
+                : RestartMode.IN_PROCESS;
+    }
+
+    @Override
+    public Disk disk() throws IOException {
+        return Disk.of(ask("/disk", WORK_MS));
+    }
+
+    @Override
+    public List<Long> snapshots() throws IOException {
+        final List<Long> positions = new ArrayList<>();
+        for (final String position : ask("/snapshots", WORK_MS).text("positions").split(",")) {
+            if (!position.isEmpty()) {
+                positions.add(Fields.parse(position));
+            }
+        }
+        return positions;
+    }
+
+    @Override
+    public boolean requestSnapshot() throws IOException {
+        return ask("/snapshot", WORK_MS).number("accepted") == 1;
+    }
+
+    @Override
+    public NodeLog.Purged purge(final long position) throws IOException {
+        final Fields purged = ask("/purge?" + position, WORK_MS);
+        return new NodeLog.Purged(purged.number("segments"), purged.number("snapshots"));
+    }
+
+    @Override
+    public BackupManifest backup(final Path directory) throws IOException {
+        try (BackupDirectory target = new BackupDirectory(directory);
+                ZipInputStream zip =
+                        new ZipInputStream(
+                                channel.open("/backup", null, WORK_MS),
+                                StandardCharsets.ISO_8859_1)) {
+            for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+                target.put(file.getName(), zip::transferTo);
+            }
+            return target.complete();
+        }
+    }
+
+    private Fields ask(final String request, final int limitMs) throws IOException {
+        return channel.ask(request, null, limitMs);
+    }
+}

@@ -1,0 +1,106 @@
+package io.berth.node.control;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.berth.control.ControlException;
+import io.berth.control.ControlGate;
+import io.berth.control.Fields;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.wire.Grant;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
+
+/** A request that the control service has let in, and the ways to answer it, once. */
+public final class ControlRequest {
+    private final HttpExchange exchange;
+    private final Grant grant;
+
+    ControlRequest(final HttpExchange exchange, final Grant grant) {
+        this.exchange = exchange;
+        this.grant = grant;
+    }
+
+    /** Null: the asker is not known, and the cell requires no keys. */
+    Grant grant() {
+        return grant;
+    }
+
+    public void requireOperator() throws ControlException {
+        require(known -> false, "an operator's key");
+    }
+
+    /** Operators pass, too. */
+    void requireOwner(final String tenant) throws ControlException {
+        require(
+                known -> known.role() == KeyRole.OWNER && known.tenants().contains(tenant),
+                "the key of an owner of tenant " + tenant);
+    }
+
+    /** Owners and operators pass, too. */
+    void requireCaller(final String tenant) throws ControlException {
+        require(
+                known -> known.tenants().contains(tenant),
+                "the key of a caller of tenant " + tenant);
+    }
+
+    private void require(final Predicate<Grant> suffices, final String key)
+            throws ControlException {
+        if (grant != null && !grant.mayDoEverything() && !suffices.test(grant)) {
+            throw new ControlException(
+                    ControlException.REFUSED,
+                    "this needs " + key + ": pass its file with --key or BERTH_KEY");
+        }
+    }
+
+    /** Empty where there is none. */
+    String parameter(final String name) {
+        final String query = exchange.getRequestURI().getRawQuery();
+        for (final String pair : (query == null ? "" : query).split("&")) {
+            if (pair.startsWith(name + '=')) {
+                return URLDecoder.decode(pair.substring(name.length() + 1), StandardCharsets.UTF_8);
+            }
+        }
+        return "";
+    }
+
+    public long number(final String name) throws IOException {
+        return Fields.parse(parameter(name));
+    }
+
+    /** Can be had once, within 10 s of the request; empty where there is none. */
+    byte[] body() throws IOException {
+        return ControlGate.body(exchange);
+    }
+
+    public void answer(final Fields fields) throws IOException {
+        answer(fields.toBytes());
+    }
+
+    void answer(final byte[] bytes) throws IOException {
+        send(exchange, HttpURLConnection.HTTP_OK, bytes);
+    }
+
+    /** Begins an answer of any length, which ends when the route returns. */
+    OutputStream stream() throws IOException {
+        exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+        return exchange.getResponseBody();
+    }
+
+    static void send(final HttpExchange exchange, final int status, final byte[] bytes)
+            throws IOException {
+        if ("HEAD".equals(exchange.getRequestMethod())) {
+            exchange.sendResponseHeaders(status, -1);
+            return;
+        }
+        // An asker that is still sending would see a broken connection instead of the answer.
+        exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+        exchange.getResponseHeaders().set("Content-Type", "text/plain");
+        exchange.sendResponseHeaders(status, bytes.length);
+        try (OutputStream out = exchange.getResponseBody()) {
+            out.write(bytes);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.berth.node.control;
+
+import io.berth.cluster.ServiceWindow;
+import io.berth.code.BadCode;
+import io.berth.code.CodeKey;
+import io.berth.code.CodeStore;
+import io.berth.code.Manifest;
+import io.berth.control.ControlException;
+import io.berth.control.ControlJson;
+import io.berth.placement.FunctionListing;
+import io.berth.schemas.protocol.SandboxKind;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Gives an owner one page of a tenant's functions without using the log. The request names a number
+ * of log entries that the leader has reported, and any node that has applied that many answers. The
+ * page therefore has every change that was acknowledged before.
+ */
+public final class FunctionsRoute implements ControlRoute {
+    public static final String PATH = "/functions";
+
+    private final ServiceWindow service;
+    private final CodeStore store;
+
+    /**
+     * @param archiveBytes the size of the code by the digest of its manifest, if it was requested.
+     *     Manifests that this node lacks are left out.
+     */
+    record Answer(FunctionListing listing, Map<String, Long> archiveBytes) {}
+
+    public FunctionsRoute(final ServiceWindow service, final CodeStore store) {
+        this.service = service;
+        this.store = store;
+    }
+
+    @Override
+    public void serve(final ControlRequest request) throws IOException {
+        final String tenant = request.parameter("tenant");
+        request.requireOwner(tenant);
+        final long entries = request.number("entries");
+        final FunctionListing.Query query =
+                new FunctionListing.Query(
+                        tenant,
+                        request.parameter("afterName"),
+                        request.number("afterVersion"),
+                        Boolean.parseBoolean(request.parameter("versions")),
+                        request.number("limit"));
+        final FunctionListing listing =
+                service.look(
+                                journal ->
+                                        Optional.of(journal.directory())
+                                                .filter(state -> state.entries() >= entries)
+                                                .map(state -> state.functions(query)))
+                        .orElseThrow(
+                                () ->
+                                        new ControlException(
+                                                ControlException.BUSY,
+                                                "this node is behind the leader"));
+        final boolean withSizes = Boolean.parseBoolean(request.parameter("sizes"));
+        request.answer(
+                ControlJson.write(
+                        new Answer(listing, withSizes ? sizes(tenant, listing) : Map.of())));
+    }
+
+    private Map<String, Long> sizes(final String tenant, final FunctionListing listing) {
+        final Map<String, Long> sizes = new HashMap<>();
+        for (final FunctionListing.Item item : listing.items()) {
+            if (item.kind() == SandboxKind.PROCESS) {
+                sizes.computeIfAbsent(item.code(), digest -> archiveBytes(tenant, digest));
+            }
+        }
+        return sizes;
+    }
+
+    /** Returns null if this node has no intact manifest; the caller then asks the other nodes. */
+    private Long archiveBytes(final String tenant, final String digest) {
+        try {
+            final byte[] bytes = store.readDocument(new CodeKey(tenant, digest));
+            return Manifest.parse(bytes).archiveBytes();
+        } catch (final IOException | BadCode ex) {
+            return null;
+        }
+    }
+}

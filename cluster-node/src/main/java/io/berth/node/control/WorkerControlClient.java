@@ -1,0 +1,174 @@
+package io.berth.node.control;
+
+import io.berth.cluster.WorkerContact;
+import io.berth.wire.NodeProof;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.agrona.CloseHelper;
+
+/**
+ * Asks the control service of a worker, never through a proxy. No thread waits for an answer, and a
+ * node that never asks does not load this. Any thread.
+ */
+public final class WorkerControlClient {
+    private static final Duration CONNECT = Duration.ofSeconds(2);
+    private static final Duration READ = Duration.ofSeconds(30);
+    private static final int MOST_REASON = 300;
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .proxy(HttpClient.Builder.NO_PROXY)
+                    .connectTimeout(CONNECT)
+                    .build();
+
+    private final WorkerContact contact;
+    private final String path;
+    private final byte[] question;
+    private final Duration limit;
+    private final CompletableFuture<InputStream> answer = new CompletableFuture<>();
+
+    private WorkerControlClient(
+            final WorkerContact contact,
+            final String path,
+            final byte[] question,
+            final Duration limit) {
+        this.contact = contact;
+        this.path = path;
+        this.question = question;
+        this.limit = limit;
+    }
+
+    /**
+     * @param question at most 16 KiB.
+     * @param limit until the answer begins. To read it there is as much again, at most 30 s.
+     * @return the answer as it comes, so that a node holds none whole; to be closed. Cancelling
+     *     hangs up. {@link #reason} puts a failure into words.
+     */
+    public static CompletableFuture<InputStream> ask(
+            final WorkerContact contact,
+            final String path,
+            final byte[] question,
+            final Duration limit) {
+        if (contact.key() == null) {
+            return CompletableFuture.failedFuture(new IOException("this node has no key for it"));
+        }
+        final WorkerControlClient call = new WorkerControlClient(contact, path, question, limit);
+        try {
+            call.attempt(true);
+        } catch (final IllegalArgumentException badEndpoint) {
+            call.answer.completeExceptionally(badEndpoint);
+        }
+        return call.answer.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Why a worker has not answered, in a few words. */
+    public static String reason(final WorkerContact contact, final Throwable problem) {
+        final String port = "TCP " + contact.address();
+        for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
+            if (cause instanceof TimeoutException || cause instanceof HttpTimeoutException) {
+                return "no answer in time from " + port;
+            }
+            if (cause instanceof ConnectException) {
+                return "no connection to "
+                        + port
+                        + " (it is down, behind a firewall or of version 0.1)";
+            }
+        }
+        final String text =
+                String.valueOf(unwrap(problem).getMessage()).lines().findFirst().orElse("");
+        return text.substring(0, Math.min(text.length(), MOST_REASON));
+    }
+
+    private static Throwable unwrap(final Throwable problem) {
+        return problem instanceof CompletionException ? problem.getCause() : problem;
+    }
+
+    private void attempt(final boolean isFirst) {
+        final URI uri = URI.create("http://" + contact.address() + path);
+        send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
+                .thenCompose(
+                        greeting ->
+                                send(
+                                        proven(uri, greeting),
+                                        head ->
+                                                TimedBody.within(
+                                                        Math.min(
+                                                                limit.toMillis(),
+                                                                READ.toMillis()))))
+                .thenAccept(this::take)
+                .exceptionally(
+                        problem -> {
+                            // A connection that was kept may have been closed just now.
+                            if (isFirst && !answer.isDone() && isBroken(unwrap(problem))) {
+                                attempt(false);
+                            } else {
+                                answer.completeExceptionally(unwrap(problem));
+                            }
+                            return null;
+                        });
+    }
+
+    private static boolean isBroken(final Throwable problem) {
+        return problem instanceof IOException
+                && !(problem instanceof ConnectException
+                        || problem instanceof HttpTimeoutException);
+    }
+
+    private <T> CompletableFuture<HttpResponse<T>> send(
+            final HttpRequest request, final HttpResponse.BodyHandler<T> body) {
+        final CompletableFuture<HttpResponse<T>> sent = HTTP.sendAsync(request, body);
+        answer.whenComplete(
+                (any, problem) -> {
+                    if (!sent.isDone()) {
+                        sent.cancel(true);
+                    }
+                });
+        return sent;
+    }
+
+    private HttpRequest proven(final URI uri, final HttpResponse<?> greeting) {
+        final String challenge =
+                greeting.headers()
+                        .firstValue(NodeProof.CHALLENGE)
+                        .orElseThrow(
+                                () ->
+                                        new IllegalStateException(
+                                                "the server at its port is not a Berth worker"));
+        return HttpRequest.newBuilder(uri)
+                .header(NodeProof.CHALLENGE, challenge)
+                .header(NodeProof.KEY_ID, Long.toString(contact.key().keyId()))
+                .header(
+                        NodeProof.PROOF,
+                        NodeProof.of(contact.key().key(), challenge, path, question))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(question))
+                .build();
+    }
+
+    private void take(final HttpResponse<InputStream> response) {
+        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+            final String reason =
+                    response.headers()
+                            .firstValue(NodeProof.REASON)
+                            .orElse("HTTP " + response.statusCode());
+            answer.completeExceptionally(
+                    new IOException(URLDecoder.decode(reason, StandardCharsets.UTF_8)));
+        }
+        if (!answer.complete(response.body())) {
+            CloseHelper.quietClose(response.body());
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.berth.node.repair;
+
+import io.berth.config.BackgroundThread;
+import io.berth.control.ControlChannel;
+import io.berth.control.ControlException;
+import io.berth.control.Fields;
+import io.berth.node.BerthNode;
+import io.berth.node.NodeOperations;
+import io.berth.node.access.NodeAccess;
+import io.berth.node.control.ControlRequest;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Compares this node's state with that of the others every few seconds. It finds what no checksum
+ * covers: a flipped bit in memory, or a program that does not decide the same on every node.
+ */
+final class DigestWatch implements AutoCloseable {
+    static final String PATH = "/digests";
+
+    private static final long FIRST_LOOK_MS = 1_000;
+    private static final long LOOK_MS = 5_000;
+    private static final int RESPONSE_MS = 2_000;
+    private static final String PREFIX = "digest.";
+
+    private final BerthNode.Context ctx;
+    private final NodeRepair repair;
+    private final List<ControlChannel> others;
+    private final int majority;
+    private final BackgroundThread thread = new BackgroundThread("berth-digests", 0, this::run);
+
+    DigestWatch(final BerthNode.Context ctx, final NodeRepair repair) {
+        this.ctx = ctx;
+        this.repair = repair;
+        final NodeAccess access = ctx.access();
+        others =
+                ctx.configuration()
+                        .otherNodes(() -> access.requiresKeys() ? access.identity() : null);
+        majority = ctx.configuration().members().size() / 2 + 1;
+    }
+
+    void start() {
+        if (others.size() >= majority) {
+            thread.start();
+        }
+    }
+
+    /** Responds to another node. */
+    void serve(final ControlRequest request) throws IOException {
+        request.requireOperator();
+        if (repair.damage() != null || !isSettled()) {
+            throw new ControlException(ControlException.BUSY, "it is damaged or in an election");
+        }
+        request.answer(new Fields().withAll(PREFIX, ctx.window().digests()));
+    }
+
+    /** Whether the cluster keeps a sound majority without this node. */
+    boolean canSpareThisNode() {
+        return ask().size() >= majority;
+    }
+
+    private void run() {
+        long pauseMs = FIRST_LOOK_MS;
+        while (!thread.pause(pauseMs)) {
+            pauseMs = look() ? LOOK_MS : FIRST_LOOK_MS;
+        }
+    }
+
+    private boolean look() {
+        try {
+            if (!isSettled()) {
+                return false;
+            }
+            final List<Map<String, Long>> theirs = ask();
+            final String differing = outvoted(ctx.window().digests(), theirs, majority);
+            if (differing != null && !thread.isStopped()) {
+                repair.request(
+                        "the state of this node differs from that of the majority in the digest "
+                                + differing);
+            }
+            return true;
+        } catch (final IOException | IllegalStateException startsOrEnds) {
+            return false;
+        }
+    }
+
+    private boolean isSettled() {
+        return NodeOperations.readStatus(ctx.configuration().aeronDir()).isSettled();
+    }
+
+    private List<Map<String, Long>> ask() {
+        final List<Map<String, Long>> responses = new ArrayList<>();
+        for (final ControlChannel other : others) {
+            try {
+                responses.add(other.ask(PATH, null, RESPONSE_MS).numbers(PREFIX));
+            } catch (final IOException ignored) {
+                // A node that is down, damaged or of an older release has no vote.
+            }
+        }
+        return responses;
+    }
+
+    /** Returns the name of a digest for which a majority agrees on another value, or null. */
+    static String outvoted(
+            final Map<String, Long> own, final List<Map<String, Long>> others, final int majority) {
+        for (final Map.Entry<String, Long> digest : own.entrySet()) {
+            final Map<Long, Integer> votes = new HashMap<>();
+            for (final Map<String, Long> other : others) {
+                final Long value = other.get(digest.getKey());
+                if (value != null
+                        && !value.equals(digest.getValue())
+                        && votes.merge(value, 1, Integer::sum) >= majority) {
+                    return digest.getKey();
+                }
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

@@ -1,0 +1,164 @@
+package io.berth.node.repair;
+
+import io.berth.cluster.Durability;
+import io.berth.config.BackgroundThread;
+import io.berth.control.ControlChannel;
+import io.berth.control.ControlException;
+import io.berth.node.BerthNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * Tells the leader's service how far a majority has synced the log. Every node syncs a change by
+ * itself when it applies it. While a response is held, one thread for each other node asks that
+ * node how far it is.
+ */
+public final class MajoritySync implements AutoCloseable {
+    public static final String PATH = "/synced";
+
+    /** A node waits this long for its own sync before it responds with less than was asked for. */
+    static final int RESPONSE_MS = 1_000;
+
+    /** What a node with a faulty disk reports instead of 0, so that it is never assumed to sync. */
+    static final long CANNOT_SYNC = -1;
+
+    /**
+     * A leader without a majority steps down much sooner. So if it still leads after this time, the
+     * others are running and have had that long to sync, and only their TCP ports are unreachable.
+     */
+    private static final long UNREACHABLE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long RETRY_MS = 100;
+    private static final long IDLE_MS = 60_000;
+
+    /** Asks a node to respond once it has synced up to a position. */
+    interface Peer {
+        long synced(long position) throws IOException;
+    }
+
+    private final Durability durability;
+    private final LongSupplier ownSynced;
+    private final Consumer<String> log;
+    private final long unreachableNs;
+    private final List<Follower> followers = new ArrayList<>();
+    private volatile boolean isClosed;
+    private boolean hasWarned;
+
+    MajoritySync(
+            final Durability durability,
+            final LongSupplier ownSynced,
+            final List<Peer> peers,
+            final long unreachableNs,
+            final Consumer<String> log) {
+        this.durability = durability;
+        this.ownSynced = ownSynced;
+        this.unreachableNs = unreachableNs;
+        this.log = log;
+        peers.forEach(peer -> followers.add(new Follower(peer)));
+        followers.forEach(follower -> follower.thread.start());
+    }
+
+    static MajoritySync start(final BerthNode.Context ctx, final LongSupplier ownSynced) {
+        final List<Peer> peers = new ArrayList<>();
+        for (final ControlChannel channel : ctx.configuration().otherNodes(() -> null)) {
+            peers.add(
+                    position ->
+                            channel.ask(
+                                            ControlChannel.request(PATH, "position", position),
+                                            null,
+                                            2 * RESPONSE_MS)
+                                    .number("position"));
+        }
+        return new MajoritySync(
+                ctx.storage().durability(),
+                ownSynced,
+                peers,
+                UNREACHABLE_NS + ctx.configuration().pausesNs(),
+                ctx.log());
+    }
+
+    /** Is called whenever one of the positions has moved. */
+    synchronized void update() {
+        final int majority = (followers.size() + 1) / 2 + 1;
+        durability.onMajority(ofMajority(majority, follower -> follower.synced));
+        if (1 + followers.stream().filter(follower -> follower.responds).count() < majority) {
+            final long assumed =
+                    ofMajority(majority, follower -> Math.max(follower.synced, follower.assumed));
+            if (assumed > durability.onMajority() && !hasWarned) {
+                hasWarned = true;
+                log.accept(
+                        "warning: changes are acknowledged without proof that a majority has synced them, because too few"
+                                + " nodes report it: upgrade all nodes, and open the TCP port of their ingress between them");
+            }
+            durability.onMajority(assumed);
+        }
+    }
+
+    private long ofMajority(final int majority, final ToLongFunction<Follower> position) {
+        final long[] positions = new long[followers.size() + 1];
+        Arrays.setAll(
+                positions,
+                i -> i == 0 ? ownSynced.getAsLong() : position.applyAsLong(followers.get(i - 1)));
+        Arrays.sort(positions);
+        return positions[positions.length - majority];
+    }
+
+    private final class Follower {
+        private final Peer peer;
+        private final BackgroundThread thread =
+                new BackgroundThread("berth-sync-peer", 0, this::run);
+        private volatile long synced;
+        private volatile long assumed;
+        private volatile boolean responds = true;
+
+        Follower(final Peer peer) {
+            this.peer = peer;
+        }
+
+        private void run() {
+            while (!isClosed) {
+                if (durability.await(() -> isClosed || isNeeded(durability.awaited()), IDLE_MS)) {
+                    follow(durability.awaited());
+                }
+            }
+        }
+
+        private boolean isNeeded(final long position) {
+            return !isClosed
+                    && position > Math.max(durability.onMajority(), Math.max(synced, assumed));
+        }
+
+        private void follow(final long position) {
+            final long sinceNs = System.nanoTime();
+            while (isNeeded(position)) {
+                boolean isOlder = false;
+                try {
+                    synced = peer.synced(position);
+                    // A node that is starting or fetching says 0.
+                    responds = synced != 0;
+                } catch (final IOException failure) {
+                    responds = false;
+                    // A node of release 0.2 refuses the request, and never syncs.
+                    isOlder = failure instanceof ControlException;
+                }
+                if (!responds && (isOlder || System.nanoTime() - sinceNs >= unreachableNs)) {
+                    assumed = position;
+                }
+                update();
+                thread.pause(isNeeded(position) ? RETRY_MS : 0);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        durability.signal();
+    }
+}

@@ -1,0 +1,177 @@
+package io.berth.node.repair;
+
+import io.berth.cluster.NodeStorage;
+import io.berth.code.FileTrees;
+import io.berth.node.BerthNode;
+import io.berth.node.NodeConfiguration;
+import io.berth.node.NodeStartException;
+import io.berth.node.disk.DamageException;
+import io.berth.node.disk.Recovery;
+import io.berth.storage.DiskFaults;
+import io.berth.storage.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Takes a damaged node out of the cluster. The node leaves a marker file and restarts; {@link
+ * NodeRejoin} then sets its data aside and fetches a copy. The marker stays until the copy is
+ * whole, so the node never votes, and never looks like a node of a new cluster, in between.
+ */
+public final class NodeRepair {
+    /** In the directory of a node: exists while it is damaged, and holds the reason. */
+    public static final String MARKER = "damaged";
+
+    /** In the directory of a node: the data that it had before its last repair. */
+    public static final String SET_ASIDE = "damaged-data";
+
+    /** What an operator does when no leader can be elected. */
+    public static final String WITHOUT_MAJORITY =
+            "if a majority of the nodes has lost its data, stop all nodes and run 'berth"
+                    + " cluster restore' with a backup of a healthy node, or else the newest backup";
+
+    private static final String UNKNOWN_REASON = "its data is damaged";
+
+    private final NodeConfiguration configuration;
+    private final Consumer<String> log;
+    private final Runnable restart;
+    private final NodeStorage storage;
+
+    NodeRepair(final BerthNode.Context ctx) {
+        configuration = ctx.configuration();
+        log = ctx.log();
+        restart = ctx.restartHook();
+        storage = ctx.storage();
+    }
+
+    /** Returns what is damaged in the running node, or null. */
+    String damage() {
+        return storage.damage();
+    }
+
+    /** Raises the alarm for a node that runs on, because no other node can repair it now. */
+    synchronized void alarm(final String reason, final String remedy) {
+        if (!reason.equals(damage())) {
+            log.accept("ALARM: " + reason + "; " + remedy);
+        }
+        storage.damage(reason);
+    }
+
+    void clearAlarm() {
+        storage.damage(null);
+    }
+
+    /** Has the node restart and fetch its data from the others. */
+    synchronized void request(final String reason) {
+        if (configuration.members().size() == 1) {
+            alarm(
+                    reason,
+                    "take a backup while the node runs, check the disk, and restore the backup");
+            return;
+        }
+        storage.damage(reason);
+        try {
+            mark(configuration.nodeDir(), reason);
+        } catch (final IOException failure) {
+            log.accept(
+                    "ALARM: "
+                            + reason
+                            + ", and the node cannot record that: "
+                            + DiskFaults.describe(failure));
+        }
+        restart.run();
+    }
+
+    /**
+     * Checks the data of a node that does not run, and recovers it from a power loss.
+     *
+     * @return false if the node is marked as damaged.
+     * @throws NodeStartException if the only node of a cluster is damaged.
+     */
+    public static boolean recover(final NodeConfiguration configuration, final Consumer<String> log)
+            throws IOException {
+        final Path nodeDir = configuration.nodeDir();
+        final boolean isOnlyNode = configuration.members().size() == 1;
+        try {
+            if (reason(nodeDir) == null) {
+                if (Recovery.run(nodeDir, isOnlyNode, log)) {
+                    EpochRaiser.noteCrash(nodeDir);
+                }
+                return true;
+            }
+        } catch (final DamageException found) {
+            if (isOnlyNode) {
+                throw withoutCopy(configuration, found.getMessage());
+            }
+            mark(nodeDir, found.getMessage());
+        }
+        if (isOnlyNode) {
+            throw withoutCopy(configuration, reason(nodeDir));
+        }
+        return false;
+    }
+
+    /** Returns why a node does not start whose data could not be read or written. */
+    public static NodeStartException notRecovered(final Path nodeDir, final IOException failure) {
+        return NodeStartException.badEnvironment(
+                "the data in "
+                        + nodeDir
+                        + " cannot be recovered: "
+                        + DiskFaults.describe(failure)
+                        + ", and start the node again");
+    }
+
+    private static NodeStartException withoutCopy(
+            final NodeConfiguration configuration, final String reason) {
+        return NodeStartException.badEnvironment(
+                reason
+                        + "; no other node has a copy, so run 'berth cluster restore' with the newest backup in "
+                        + configuration.backup().directory());
+    }
+
+    /** The data of an earlier repair can go: a whole copy had replaced it. */
+    private static void mark(final Path nodeDir, final String reason) throws IOException {
+        if (reason(nodeDir) == null) {
+            FileTrees.delete(nodeDir.resolve(SET_ASIDE));
+            try {
+                DurableFiles.write(nodeDir.resolve(MARKER), List.of(reason));
+            } catch (final IOException failure) {
+                // An empty file still fits on a full disk, and keeps the node from voting.
+                DurableFiles.write(nodeDir.resolve(MARKER), new byte[0]);
+            }
+        }
+    }
+
+    /** Returns why the node in this directory is marked as damaged, or null. */
+    public static String reason(final Path nodeDir) {
+        try {
+            final String text =
+                    new String(Files.readAllBytes(nodeDir.resolve(MARKER)), StandardCharsets.UTF_8);
+            return text.isBlank() ? UNKNOWN_REASON : text.strip();
+        } catch (final IOException unreadable) {
+            return Files.exists(nodeDir.resolve(MARKER)) ? UNKNOWN_REASON : null;
+        }
+    }
+
+    /** Moves the damaged data away. What an interrupted repair has fetched is deleted instead. */
+    static void setAside(final Path nodeDir) throws IOException {
+        final Path aside = DurableFiles.createDirectories(nodeDir.resolve(SET_ASIDE));
+        for (final String part : List.of("cluster", "archive")) {
+            if (Files.exists(aside.resolve(part))) {
+                FileTrees.delete(nodeDir.resolve(part));
+            } else {
+                DurableFiles.rename(
+                        Files.createDirectories(nodeDir.resolve(part)), aside.resolve(part));
+            }
+        }
+    }
+
+    /** Returns when data was last set aside, in seconds since 1970, or 0. */
+    public static long lastRepairS(final Path nodeDir) {
+        return TimeUnit.MILLISECONDS.toSeconds(nodeDir.resolve(SET_ASIDE).toFile().lastModified());
+    }
+}

@@ -1,0 +1,176 @@
+package io.berth.node.storage;
+
+import io.aeron.cluster.service.Cluster;
+import io.berth.cluster.Failures;
+import io.berth.cluster.NodeStorage;
+import io.berth.code.CodeStore;
+import io.berth.config.BackgroundThread;
+import io.berth.node.BerthNode;
+import io.berth.node.NodeConfiguration;
+import io.berth.node.NodeLocks;
+import io.berth.node.NodeOperations;
+import io.berth.transport.ProcessClock;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Writes backups by itself. The leader sees to it that each interval has a snapshot, and every node
+ * copies its own: so a backup lies on all hosts, and nothing travels. On a thread of its own, as
+ * the directory may be on a slow disk.
+ */
+public final class BackupKeeper implements AutoCloseable {
+    private static final long LOOK_MS = 1_000;
+    private static final long JOIN_MS = 1_000;
+
+    /** A cell that has just begun, or changed its leader, is left alone. */
+    private static final long LEADS_FIRST_S = 600;
+
+    private static final long RETRY_S = 60;
+
+    private final NodeConfiguration configuration;
+    private final BackupSettings settings;
+    private final NodeStorage storage;
+    private final CodeKeeper code;
+    private final Consumer<String> log;
+    private final BackgroundThread thread;
+
+    // Of the keeper's thread; times in seconds since 1970.
+    private long snapshotCount = -1;
+    private long snapshotS;
+    private long askFromS;
+    private long copyFromS;
+    private long failures;
+
+    private BackupKeeper(final BerthNode.Context ctx, final CodeKeeper code) {
+        this.code = code;
+        configuration = ctx.configuration();
+        settings = configuration.backup();
+        storage = ctx.storage();
+        log = ctx.log();
+        thread = new BackgroundThread("berth-backup-" + configuration.nodeId(), JOIN_MS, this::run);
+    }
+
+    /** Null where the node writes none. */
+    public static BackupKeeper startFor(final BerthNode.Context ctx, final CodeKeeper code) {
+        if (!ctx.keepsStorage() || ctx.configuration().backup().intervalS() == 0) {
+            return null;
+        }
+        final BackupKeeper keeper = new BackupKeeper(ctx, code);
+        keeper.thread.start();
+        return keeper;
+    }
+
+    private void run() {
+        try (NodeOperations operations = NodeOperations.open(configuration.aeronDir())) {
+            final BackupStore store = new BackupStore(settings, configuration.nodeId());
+            publish(store);
+            askFromS = after(LEADS_FIRST_S);
+            while (!thread.pause(LOOK_MS)) {
+                final long count = operations.snapshotCount();
+                if (count != snapshotCount && nowS() >= copyFromS) {
+                    copy(store, count);
+                    publish(store);
+                }
+                if (operations.role() != Cluster.Role.LEADER.code()) {
+                    askFromS = after(LEADS_FIRST_S);
+                } else if (isSnapshotDue() && operations.requestSnapshot()) {
+                    askFromS = after(RETRY_S);
+                }
+            }
+        }
+    }
+
+    private boolean isSnapshotDue() {
+        return nowS() >= askFromS
+                && settings.period(snapshotS) != settings.period(nowS())
+                && storage.fitsSnapshot();
+    }
+
+    private void copy(final BackupStore store, final long count) {
+        try {
+            if (!NodeLog.snapshots(configuration.nodeDir().resolve("cluster")).isEmpty()) {
+                final SnapshotBackup backup = new SnapshotBackup(configuration.nodeDir());
+                snapshotS = backup.time().getEpochSecond();
+                if (store.wants(backup.time(), Instant.ofEpochSecond(nowS()))) {
+                    log.accept(
+                            "backup written to "
+                                    + store.add(backup.time(), target -> write(backup, target)));
+                }
+            }
+            snapshotCount = count;
+        } catch (final IOException e) {
+            fail(NodeLocks.reason(e));
+        } catch (final RuntimeException e) {
+            fail(Failures.describe(e));
+        }
+    }
+
+    /** Never takes the room that calls and the next snapshot need. */
+    private void write(final SnapshotBackup backup, final SnapshotBackup.Target target)
+            throws IOException {
+        code.look();
+        final long free = DiskSpace.free(settings.directory());
+        final long wanted =
+                backup.bytes()
+                        + copiedCodeBytes()
+                        + 2
+                                * Math.max(
+                                        configuration.lowStorageBytes(),
+                                        DiskSpace.forSnapshot(backup.bytes()));
+        if (free < wanted) {
+            throw new FileSystemException(
+                    null,
+                    null,
+                    "its disk has %d MiB free, %d MiB are needed"
+                            .formatted(free >> 20, wanted >> 20));
+        }
+        backup.writeTo(target, configuration.ingress(), configuration.nodeId());
+    }
+
+    /** On the node's own disk, code is linked and takes no room. */
+    private long copiedCodeBytes() throws IOException {
+        final Path nodeDir = configuration.nodeDir();
+        final List<Path> files = CodeStore.filesOf(nodeDir);
+        return files.isEmpty()
+                        || Files.getFileStore(nodeDir)
+                                .equals(Files.getFileStore(settings.directory()))
+                ? 0
+                : files.stream().mapToLong(file -> file.toFile().length()).sum();
+    }
+
+    private void fail(final String reason) {
+        failures++;
+        copyFromS = after(RETRY_S);
+        log.accept(
+                "warning: no backup written to berth.backup.dir="
+                        + settings.directory()
+                        + ": "
+                        + reason);
+    }
+
+    private void publish(final BackupStore store) {
+        final long newestS =
+                store.times().stream().mapToLong(Instant::getEpochSecond).max().orElse(0);
+        storage.backups(new NodeStorage.Backups(newestS, settings.intervalS(), failures));
+    }
+
+    /** No wait costs an interval its backup. */
+    private long after(final long seconds) {
+        return nowS() + Math.min(seconds, settings.intervalS() / 2);
+    }
+
+    private static long nowS() {
+        return TimeUnit.MILLISECONDS.toSeconds(ProcessClock.INSTANCE.time());
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

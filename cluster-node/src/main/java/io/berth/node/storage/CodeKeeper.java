@@ -1,0 +1,190 @@
+package io.berth.node.storage;
+
+import io.berth.cluster.Failures;
+import io.berth.code.CodeClient;
+import io.berth.code.CodeKey;
+import io.berth.code.CodeStore;
+import io.berth.config.BackgroundThread;
+import io.berth.control.Sha256;
+import io.berth.node.BerthNode;
+import io.berth.node.NodeConfiguration;
+import io.berth.node.NodeOperations;
+import io.berth.node.NodeStatus;
+import io.berth.node.access.NodeAccess;
+import io.berth.placement.CodeRoots;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Brings the code on a node's disk in line with its state: fetches what was deployed while the node
+ * was away, and lets go what nothing names. On a thread of its own.
+ */
+public final class CodeKeeper implements AutoCloseable {
+    private static final long START_POLL_MS = 100;
+    private static final long FIRST_LOOK_MS = 1_000;
+    private static final long LOOK_MS = 10_000;
+    private static final long APPLY_POLL_MS = 20;
+    private static final long JOIN_MS = 1_000;
+
+    private final BerthNode.Context ctx;
+    private final CodeStore store;
+    private final CodeClient others;
+    private final BackgroundThread thread = new BackgroundThread("berth-code", JOIN_MS, this::run);
+    private long snapshotCount = -1;
+    private String told = "";
+
+    private volatile boolean hasFetched;
+
+    public CodeKeeper(final BerthNode.Context ctx) {
+        this.ctx = ctx;
+        final NodeConfiguration configuration = ctx.configuration();
+        final NodeAccess access = ctx.access();
+        store =
+                new CodeStore(
+                        configuration.nodeDir().resolve(CodeStore.DIRECTORY),
+                        configuration.codeBytes(),
+                        () ->
+                                DiskSpace.free(configuration.nodeDir())
+                                        - 2 * configuration.lowStorageBytes(),
+                        System::nanoTime,
+                        ctx.log());
+        others =
+                new CodeClient(
+                        configuration.ingress(),
+                        () -> access.requiresKeys() ? access.identity() : null);
+    }
+
+    public CodeKeeper start() {
+        thread.start();
+        return this;
+    }
+
+    public CodeStore store() {
+        return store;
+    }
+
+    /** Whether the node has once fetched all code that the other nodes could give it. */
+    public boolean hasFetched() {
+        return hasFetched;
+    }
+
+    /** The tenant's code quota as this node's state has it; 0 if there is none. */
+    public long quotaMb(final String tenant) throws IOException {
+        return ctx.window().look(journal -> journal.directory().codeQuotaMb(tenant));
+    }
+
+    private void run() {
+        long pauseMs = START_POLL_MS;
+        while (!thread.pause(pauseMs)) {
+            pauseMs = look() ? LOOK_MS : hasFetched ? FIRST_LOOK_MS : START_POLL_MS;
+        }
+    }
+
+    /**
+     * Any thread: a backup has this done first.
+     *
+     * @return false: the state may be old, so nothing was done.
+     */
+    public synchronized boolean look() {
+        if (!ctx.access().isCurrentWithin(0)) {
+            return false;
+        }
+        try (NodeOperations node = NodeOperations.open(ctx.configuration().aeronDir())) {
+            final NodeStatus status = node.status();
+            if (!status.isSettled() || !hasApplied(status.commitPosition())) {
+                return false;
+            }
+
+            tell(repair(roots()));
+            hasFetched = true;
+            if (snapshotCount != node.snapshotCount()) {
+                snapshotCount = node.snapshotCount();
+                store.onSnapshot();
+            }
+        } catch (final IOException | RuntimeException e) {
+            tell("maintenance of the code store failed: " + Failures.describe(e));
+            return hasFetched;
+        }
+        return true;
+    }
+
+    private boolean hasApplied(final long position) {
+        for (long waitedMs = 0; ctx.window().position() < position; waitedMs += APPLY_POLL_MS) {
+            if (waitedMs >= FIRST_LOOK_MS || thread.pause(APPLY_POLL_MS)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** What moves between pages meanwhile is missed once, which the store's grace covers. */
+    private Set<CodeKey> roots() throws IOException {
+        final Set<CodeKey> roots = new LinkedHashSet<>();
+        int next = 0;
+        do {
+            final int from = next;
+            final CodeRoots page =
+                    ctx.window().look(journal -> journal.directory().codeRoots(from));
+            page.roots().stream()
+                    .filter(root -> Sha256.isDigest(root.digest()))
+                    .forEach(root -> roots.add(new CodeKey(root.tenant(), root.digest())));
+            next = page.next();
+        } while (next > 0);
+        return roots;
+    }
+
+    /** Returns what could not be mended; empty: all is here. */
+    private String repair(final Set<CodeKey> roots) throws IOException {
+        final Set<CodeKey> tried = new HashSet<>();
+        final List<String> failures = new ArrayList<>();
+        boolean hasMore = true;
+        // A manifest that has come names an archive.
+        while (hasMore) {
+            hasMore = false;
+            final Collection<CodeKey> lacking = store.mark(roots);
+            int missing = lacking.size();
+            ctx.storage().missingCode(missing);
+            for (final CodeKey key : lacking) {
+                if (!thread.isStopped() && tried.add(key)) {
+                    try {
+                        store.fetch(key, others);
+                        ctx.storage().missingCode(--missing);
+                        hasMore = true;
+                    } catch (final IOException e) {
+                        failures.add(e.getMessage());
+                    }
+                }
+            }
+        }
+        if (tried.size() > failures.size()) {
+            ctx.log()
+                    .accept(
+                            "code files fetched from other nodes: "
+                                    + (tried.size() - failures.size()));
+        }
+        MissingCode.record(ctx.configuration().nodeDir(), failures.size());
+        return failures.isEmpty()
+                ? ""
+                : "code files missing from this node and its backups: "
+                        + failures.size()
+                        + "; "
+                        + failures.get(0);
+    }
+
+    private void tell(final String problem) {
+        if (!problem.isEmpty() && !problem.equals(told) && !thread.isStopped()) {
+            ctx.log().accept("warning: " + problem);
+        }
+        told = problem;
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

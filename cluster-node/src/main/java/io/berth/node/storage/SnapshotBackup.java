@@ -1,0 +1,260 @@
+package io.berth.node.storage;
+
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.codecs.CatalogHeaderDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
+import io.aeron.archive.codecs.RecordingState;
+import io.aeron.cluster.RecordingLog;
+import io.berth.code.CodeStore;
+import io.berth.node.disk.ArchiveCatalog;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.BitUtil;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The newest snapshot of a node as a backup: a data directory with that snapshot, the code of
+ * functions and an empty log that begins there. A snapshot never changes, so the node runs on while
+ * it is copied.
+ */
+public final class SnapshotBackup {
+    public static final String CATALOG = "archive/archive.catalog";
+    public static final String RECORDING_LOG = "cluster/" + RecordingLog.RECORDING_LOG_FILE_NAME;
+
+    /** The archive notes the end of a recording a moment after the snapshot is counted. */
+    private static final long END_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long LOOK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int ENTRY_HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
+    private static final int VERSION = RecordingDescriptorDecoder.SCHEMA_VERSION;
+
+    private final Path nodeDir;
+    private final long logRecordingId;
+
+    /** The service's recording, then the consensus module's. */
+    private final List<RecordingLog.Entry> parts;
+
+    private final ByteArrayOutputStream catalog = new ByteArrayOutputStream();
+
+    /** Bytes in use by file: the rest of a segment is a hole. */
+    private final Map<String, Long> segments = new LinkedHashMap<>();
+
+    /** Takes the files of a backup, one after the other, the manifest last. */
+    public interface Target {
+        void put(String name, Content content) throws IOException;
+
+        /** Takes a file that never changes. */
+        default void putFixed(final String name, final Path file) throws IOException {
+            try (InputStream in = Files.newInputStream(file)) {
+                put(name, in::transferTo);
+            }
+        }
+    }
+
+    /** Of one file. */
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /**
+     * @throws IOException also where the node has no snapshot.
+     */
+    public SnapshotBackup(final Path nodeDir) throws IOException {
+        this.nodeDir = nodeDir;
+        final Path clusterDir = nodeDir.resolve("cluster");
+        final List<Long> positions = NodeLog.snapshots(clusterDir);
+        if (positions.isEmpty()) {
+            throw new IOException("the node has no snapshot");
+        }
+        try (RecordingLog log = new RecordingLog(clusterDir.toFile(), false)) {
+            logRecordingId = log.findLastTermRecordingId();
+            final Map<Integer, RecordingLog.Entry> byService =
+                    new TreeMap<>(Comparator.reverseOrder());
+            for (final RecordingLog.Entry entry : log.entries()) {
+                if (entry.isValid
+                        && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
+                        && entry.logPosition == positions.get(0)) {
+                    byService.put(entry.serviceId, entry);
+                }
+            }
+            parts = List.copyOf(byService.values());
+        }
+        final long deadlineNs = System.nanoTime() + END_LIMIT_NS;
+        while (!readCatalog()) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IOException("the archive lacks a part of the newest snapshot");
+            }
+            LockSupport.parkNanos(LOOK_AGAIN_NS);
+        }
+    }
+
+    /** The time of the snapshot by the log, so the same on all nodes. */
+    Instant time() {
+        return Instant.ofEpochSecond(TimeUnit.NANOSECONDS.toSeconds(parts.get(0).timestamp));
+    }
+
+    /** Of the snapshot. */
+    long bytes() {
+        return segments.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /**
+     * @param cell what the manifest calls the cell.
+     */
+    public void writeTo(final Target target, final String cell, final int node) throws IOException {
+        for (final Map.Entry<String, Long> segment : segments.entrySet()) {
+            target.put(segment.getKey(), out -> copy(segment.getKey(), segment.getValue(), out));
+        }
+        final byte[] terms = recordingLog();
+        target.put(CATALOG, catalog::writeTo);
+        target.put(RECORDING_LOG, out -> out.write(terms));
+        final long bytes = bytes() + catalog.size() + terms.length + writeCode(target);
+        final BackupManifest manifest =
+                new BackupManifest(
+                        cell,
+                        node,
+                        EpochFiles.used(nodeDir),
+                        bytes,
+                        time().toString(),
+                        MissingCode.count(nodeDir));
+        target.put(BackupManifest.FILE, out -> out.write(manifest.toBytes()));
+    }
+
+    /** Returns its bytes. */
+    private long writeCode(final Target target) throws IOException {
+        long bytes = 0;
+        for (final Path file : CodeStore.filesOf(nodeDir)) {
+            try {
+                final long length = Files.size(file);
+                target.putFixed(nodeDir.relativize(file).toString(), file);
+                bytes += length;
+            } catch (final NoSuchFileException e) {
+                // What no function names may go meanwhile.
+                if (Files.exists(file)) {
+                    throw e;
+                }
+            }
+        }
+        return bytes;
+    }
+
+    private void copy(final String name, final long length, final OutputStream out)
+            throws IOException {
+        try (FileChannel file = FileChannel.open(nodeDir.resolve(name))) {
+            long done = 0;
+            while (done < length) {
+                final long more = file.transferTo(done, length - done, Channels.newChannel(out));
+                if (more == 0) {
+                    throw new EOFException(name + " ends early");
+                }
+                done += more;
+            }
+        }
+    }
+
+    /**
+     * Keeps the catalog's entries of snapshot and log.
+     *
+     * @return whether all are there and complete.
+     */
+    private boolean readCatalog() throws IOException {
+        final byte[] all = Files.readAllBytes(nodeDir.resolve(CATALOG));
+        final UnsafeBuffer buffer = new UnsafeBuffer(all);
+        final CatalogHeaderDecoder header =
+                new CatalogHeaderDecoder()
+                        .wrap(buffer, 0, CatalogHeaderDecoder.BLOCK_LENGTH, VERSION);
+        final RecordingDescriptorHeaderDecoder entry = new RecordingDescriptorHeaderDecoder();
+        final RecordingDescriptorDecoder recording = new RecordingDescriptorDecoder();
+        catalog.reset();
+        catalog.write(all, 0, header.length());
+        int found = 0;
+        int offset = header.length();
+        while (offset + ENTRY_HEADER < all.length
+                && entry.wrap(buffer, offset, ENTRY_HEADER, VERSION).length() > 0) {
+            final int length = BitUtil.align(ENTRY_HEADER + entry.length(), header.alignment());
+            recording.wrap(
+                    buffer,
+                    offset + ENTRY_HEADER,
+                    RecordingDescriptorDecoder.BLOCK_LENGTH,
+                    VERSION);
+            if (entry.state() == RecordingState.VALID && take(recording, buffer)) {
+                catalog.write(all, offset, length);
+                found++;
+            }
+            offset += length;
+        }
+        return found == parts.size() + 1;
+    }
+
+    private boolean take(final RecordingDescriptorDecoder recording, final UnsafeBuffer buffer) {
+        final long id = recording.recordingId();
+        if (id == logRecordingId) {
+            final long position = parts.get(0).logPosition;
+            new RecordingDescriptorEncoder()
+                    .wrap(buffer, recording.offset())
+                    .startPosition(position)
+                    .stopPosition(position)
+                    .stopTimestamp(time().toEpochMilli());
+            ArchiveCatalog.addChecksum(buffer.byteArray(), recording.offset() - ENTRY_HEADER);
+            return true;
+        }
+        final long start = recording.startPosition();
+        final long stop = recording.stopPosition();
+        if (stop == AeronArchive.NULL_POSITION
+                || parts.stream().noneMatch(part -> part.recordingId == id)) {
+            return false;
+        }
+        final int segment = recording.segmentFileLength();
+        final long first =
+                AeronArchive.segmentFileBasePosition(
+                        start, start, recording.termBufferLength(), segment);
+        for (long base = first; base < stop; base += segment) {
+            segments.put("archive/" + id + "-" + base + ".rec", Math.min(segment, stop - base));
+        }
+        return true;
+    }
+
+    /** The snapshot and its term. Aeron writes such a list to files alone. */
+    private byte[] recordingLog() throws IOException {
+        final Path scratch = Files.createTempDirectory(nodeDir, "backup-");
+        try (RecordingLog log = new RecordingLog(scratch.toFile(), true)) {
+            final RecordingLog.Entry first = parts.get(0);
+            log.appendTerm(
+                    logRecordingId,
+                    first.leadershipTermId,
+                    first.termBaseLogPosition,
+                    first.timestamp);
+            for (final RecordingLog.Entry part : parts) {
+                log.appendSnapshot(
+                        part.recordingId,
+                        part.leadershipTermId,
+                        part.termBaseLogPosition,
+                        part.logPosition,
+                        part.timestamp,
+                        part.serviceId);
+            }
+            return Files.readAllBytes(scratch.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+        } finally {
+            IoUtil.delete(scratch.toFile(), true);
+        }
+    }
+}

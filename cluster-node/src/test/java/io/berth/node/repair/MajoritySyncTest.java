@@ -1,0 +1,111 @@
+package io.berth.node.repair;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.cluster.Durability;
+import io.berth.control.ControlException;
+import io.berth.node.TestCell;
+import java.net.ConnectException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class MajoritySyncTest {
+    private static final long POSITION = 4096;
+    private static final long NEVER_NS = TimeUnit.DAYS.toNanos(1);
+
+    private final Durability durability = new Durability();
+    private final AtomicLong own = new AtomicLong(POSITION);
+    private final AtomicLong questions = new AtomicLong();
+    private final List<String> log = new CopyOnWriteArrayList<>();
+
+    private final MajoritySync.Peer dead =
+            position -> {
+                throw new ConnectException();
+            };
+
+    private MajoritySync start(final long unreachableNs, final MajoritySync.Peer... peers) {
+        durability.onChange(POSITION);
+        durability.awaitLastChange();
+        return new MajoritySync(durability, own::get, List.of(peers), unreachableNs, log::add);
+    }
+
+    private void awaitRelease() {
+        TestCell.await(
+                30, () -> "the release", () -> {}, () -> durability.onMajority() == POSITION);
+    }
+
+    @Test
+    void shouldWaitForASlowDiskAlthoughAnotherNodeIsDead() {
+        final AtomicLong slow = new AtomicLong(POSITION - 1);
+        try (MajoritySync ignored =
+                start(
+                        0,
+                        dead,
+                        position -> {
+                            questions.incrementAndGet();
+                            return slow.get();
+                        })) {
+            TestCell.await(30, () -> "three questions", () -> {}, () -> questions.get() >= 3);
+            assertEquals(POSITION - 1, durability.onMajority());
+
+            slow.set(POSITION);
+
+            awaitRelease();
+            assertEquals(List.of(), log);
+        }
+    }
+
+    @Test
+    void shouldNotWaitForItsOwnDiskOnceTheOthersHaveSynced() {
+        own.set(0);
+        try (MajoritySync ignored = start(NEVER_NS, position -> position, position -> position)) {
+            awaitRelease();
+        }
+    }
+
+    @Test
+    void shouldWarnAndGoOnBesideNodesOfAnOlderRelease() {
+        final MajoritySync.Peer older =
+                position -> {
+                    throw new ControlException(ControlException.NOT_FOUND, "unknown");
+                };
+        try (MajoritySync ignored = start(NEVER_NS, older, older)) {
+            awaitRelease();
+            assertEquals(1, log.size());
+        }
+    }
+
+    @Test
+    void shouldGiveNodesThatAreUnreachableOrStartingTimeToSync() {
+        final long startNs = System.nanoTime();
+        final long limitNs = TimeUnit.MILLISECONDS.toNanos(300);
+        try (MajoritySync ignored = start(limitNs, dead, position -> 0)) {
+            awaitRelease();
+            assertTrue(System.nanoTime() - startNs >= limitNs);
+        }
+    }
+
+    @Test
+    void shouldNeverAssumeThatNodesWithFaultyDisksHaveSynced() {
+        final MajoritySync.Peer faulty =
+                position -> {
+                    questions.incrementAndGet();
+                    return MajoritySync.CANNOT_SYNC;
+                };
+        try (MajoritySync ignored = start(0, faulty, faulty)) {
+            TestCell.await(
+                    30,
+                    () -> "questions",
+                    () -> {},
+                    () -> questions.get() >= 5 || durability.onMajority() > 0);
+
+            assertEquals(0, durability.onMajority());
+        }
+    }
+}
