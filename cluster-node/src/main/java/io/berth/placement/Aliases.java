@@ -15,7 +15,7 @@ import io.berth.wire.Route;
  * Names that lead to one version of a function, or by weights to two. Clients choose the version of
  * each call, as the log sees no booked one.
  */
-final class Aliases {
+public final class Aliases {
     private final PlacementCore core;
     private final PlacementState state;
     private final VersionIndex index;
@@ -45,7 +45,7 @@ final class Aliases {
     }
 
     /** A function that has the very name goes first, with a colon or without. */
-    FunctionRoute resolve(final String tenant, final String name) {
+    public FunctionRoute resolve(final String tenant, final String name) {
         final FunctionRoute answer = new FunctionRoute();
         final int alias = find(tenant, name);
         int function = core.functionService.find(tenant, name);
@@ -83,7 +83,7 @@ final class Aliases {
         return former.equals(route(alias)) ? Route.to(NONE) : former;
     }
 
-    Qualifier describe(final int alias) {
+    public Qualifier describe(final int alias) {
         return new Qualifier(
                 aliases.get(alias, AliasTable.NAME),
                 route(alias),

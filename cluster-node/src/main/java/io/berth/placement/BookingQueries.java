@@ -20,7 +20,7 @@ import java.util.List;
  * What operators are shown of bookings (rules 46 and 50). Below feature level 2 each preface is
  * null.
  */
-final class BookingQueries {
+public final class BookingQueries {
     /** A client repeats each second what it holds back; its last word may be lost. */
     private static final long HELD_SHOWN_NS = 3_000_000_000L;
 
@@ -32,7 +32,7 @@ final class BookingQueries {
         this.state = core.state;
     }
 
-    Preface.OfStatus ofCell() {
+    public Preface.OfStatus ofCell() {
         if (!state.level.isAtLeast(2)) {
             return null;
         }
@@ -84,7 +84,7 @@ final class BookingQueries {
 
     // ---- calls that clients hold back
 
-    void held(final int client, final int calls) {
+    public void held(final int client, final int calls) {
         if (state.level.isAtLeast(2)) {
             state.clients.set(client, ClientTable.HELD_CALLS, calls);
             state.clients.set(
@@ -94,7 +94,7 @@ final class BookingQueries {
         }
     }
 
-    void listHeld(final long sessionId, final long correlationId, final long cursor) {
+    public void listHeld(final long sessionId, final long correlationId, final long cursor) {
         final ClientTable clients = state.clients;
         final HeldCallsPage page = new HeldCallsPage();
         page.reason = core.operators.reasonOfList();

@@ -22,7 +22,7 @@ import io.berth.wire.SplitMix;
  * their end. A booking is the invocation that it was granted to, PLACED until the last word of its
  * worker.
  */
-final class Bookings {
+public final class Bookings {
     /** The most that a booking lasts. */
     private static final long DURATION_NS = 30_000_000_000L;
 
@@ -56,7 +56,7 @@ final class Bookings {
         return DURATION_NS - (SplitMix.mix(token) >>> 1) % SPREAD_NS;
     }
 
-    boolean isBooking(final int invocation) {
+    public boolean isBooking(final int invocation) {
         return open.areGranted() && invocations.get(invocation, InvocationTable.BOOKING) != 0;
     }
 
@@ -117,7 +117,7 @@ final class Bookings {
     // ---- what workers tell
 
     /** The worker takes bookings in this registration, if the cell grants any. */
-    void areTaken(final int worker) {
+    public void areTaken(final int worker) {
         if (state.level.isAtLeast(2) && workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 0) {
             workers.set(worker, WorkerTable.TAKES_BOOKINGS, 1);
             core.scheduler.capacityFreed(); // for shared sandboxes
@@ -125,7 +125,7 @@ final class Bookings {
     }
 
     /** A worker tells sums, so that no run goes uncounted with a message or a sandbox. */
-    void count(final int worker, final BookingUse use) {
+    public void count(final int worker, final BookingUse use) {
         if (!state.level.isAtLeast(2)) {
             return;
         }
@@ -150,7 +150,7 @@ final class Bookings {
     }
 
     /** Learns from what has run, also where the booking has ended since. */
-    void used(final int worker, final BookingRuns use) {
+    public void used(final int worker, final BookingRuns use) {
         final int sandbox = state.findSandbox(worker, use.sandboxId);
         if (sandbox == NONE) {
             state.countIgnored();

@@ -64,7 +64,7 @@ public final class CallJournal {
     private boolean leads;
     private long workerLostNs = -1;
 
-    CallJournal(final PlacementCore core, final LogEntries entries) {
+    public CallJournal(final PlacementCore core, final LogEntries entries) {
         directory = new CellDirectory(core, entries);
         this.core = core;
         state = core.state;

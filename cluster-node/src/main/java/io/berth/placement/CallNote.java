@@ -20,7 +20,7 @@ public final class CallNote {
     long functionId;
     String tenant;
     String function;
-    String worker;
+    public String worker;
     long arrivedNs;
     long placedNs;
     long endedNs;
@@ -34,24 +34,24 @@ public final class CallNote {
     int placements;
     int askedZone;
     int zone;
-    InvocationState state;
+    public InvocationState state;
     PlacementKind kind;
     boolean isBooking;
-    RejectReason reason;
-    RejectReason cause;
-    long limitCurrent;
-    long limitAllowed;
+    public RejectReason reason;
+    public RejectReason cause;
+    public long limitCurrent;
+    public long limitAllowed;
     StopCause stopCause;
     long stoppedNs;
-    long cpuWaitNs;
-    long startSlotWaitNs;
-    long bookedCpuWaitNs;
-    int availableCpu;
-    int cpuDemand;
-    boolean isAmongBookings;
+    public long cpuWaitNs;
+    public long startSlotWaitNs;
+    public long bookedCpuWaitNs;
+    public int availableCpu;
+    public int cpuDemand;
+    public boolean isAmongBookings;
     boolean hasJoined;
-    boolean isByLoad;
-    final SandboxNote sandbox = new SandboxNote();
+    public boolean isByLoad;
+    public final SandboxNote sandbox = new SandboxNote();
 
     CallNote() {
         clear();

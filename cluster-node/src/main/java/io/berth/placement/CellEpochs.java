@@ -15,7 +15,7 @@ import io.berth.schemas.protocol.RejectReason;
  * tokens change at once, so no number of a former life means anything any more; who holds records
  * from then, clients and workers, is let go a bounded number an entry (rule 34).
  */
-final class CellEpochs {
+public final class CellEpochs {
     /** Ids have seven bits for it. */
     static final int MAX_EPOCH = 127;
 
@@ -43,7 +43,7 @@ final class CellEpochs {
      * @return whether nothing may be issued or believed: the state was restored and its epoch not
      *     yet raised, or a raise is under way.
      */
-    boolean isClosed() {
+    public boolean isClosed() {
         return isHeld() || isRaising();
     }
 
@@ -64,7 +64,7 @@ final class CellEpochs {
     }
 
     /** Answers a command of an operator that would change what is about to be given up. */
-    boolean refuses(final long sessionId, final long correlationId) {
+    public boolean refuses(final long sessionId, final long correlationId) {
         if (isClosed()) {
             core.operators.answer(sessionId, correlationId, 0, 0, RejectReason.CELL_HELD);
             return true;
@@ -111,7 +111,7 @@ final class CellEpochs {
     // ---- the raise
 
     /** An operator's word: everything of the epoch in force is given up. */
-    void raise(
+    public void raise(
             final long sessionId,
             final long correlationId,
             final long wanted,
@@ -183,7 +183,8 @@ final class CellEpochs {
         cell.set(CellTable.RAISE_CURSOR, isDone ? NONE : to);
     }
 
-    void describe(final long sessionId, final long correlationId, final RejectReason reason) {
+    public void describe(
+            final long sessionId, final long correlationId, final RejectReason reason) {
         final CellEpochReply answer = new CellEpochReply();
         answer.reason = reason;
         answer.status =

@@ -12,7 +12,7 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.PayloadLimits;
 
 /** The policy in force: set and shown. */
-final class CellPolicy {
+public final class CellPolicy {
     /** Functions whose queues are looked at again in one step. */
     static final int MAX_FUNCTIONS = 256;
 
@@ -24,7 +24,7 @@ final class CellPolicy {
         this.state = core.state;
     }
 
-    void set(final long sessionId, final long correlationId, final PolicySettings policy) {
+    public void set(final long sessionId, final long correlationId, final PolicySettings policy) {
         final RejectReason reason;
         if (!state.isInitialised()) {
             reason = RejectReason.NOT_INITIALISED;
@@ -80,7 +80,7 @@ final class CellPolicy {
         state.cell.set(CellTable.POLICY_CURSOR, function < functions.highWater() ? function : NONE);
     }
 
-    void describe(final long sessionId, final long correlationId) {
+    public void describe(final long sessionId, final long correlationId) {
         final boolean isSet = state.isInitialised();
         final PolicyReply answer = new PolicyReply();
         answer.reason = isSet ? RejectReason.NONE : RejectReason.NOT_INITIALISED;
@@ -90,7 +90,7 @@ final class CellPolicy {
         core.operators.send(answer, sessionId, correlationId);
     }
 
-    RejectReason setMaxPayload(final long length) {
+    public RejectReason setMaxPayload(final long length) {
         if (!state.isInitialised()) {
             return RejectReason.NOT_INITIALISED;
         }

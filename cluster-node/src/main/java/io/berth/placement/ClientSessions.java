@@ -21,7 +21,7 @@ import io.berth.wire.InvokeFlags;
  * Client ids: made and resumed by Hello, outliving their session by the grace, gone when nothing of
  * them is open.
  */
-final class ClientSessions {
+public final class ClientSessions {
     private static final int STAYS = 0;
     private static final int GRACE_OVER = 1;
     private static final int SAID_GOODBYE = 2;
@@ -44,7 +44,7 @@ final class ClientSessions {
 
     // ---- Hello
 
-    void helloNew(
+    public void helloNew(
             final long sessionId,
             final long principalHash,
             final long nonceHigh,
@@ -114,7 +114,7 @@ final class ClientSessions {
         }
     }
 
-    void helloAgain(
+    public void helloAgain(
             final long sessionId,
             final long principalHash,
             final long nonceHigh,
@@ -216,7 +216,7 @@ final class ClientSessions {
      * @return the client if the message is of its current session, else -1, and what is to be said
      *     is said.
      */
-    int current(final long sessionId, final long clientId) {
+    public int current(final long sessionId, final long clientId) {
         if (core.epochs.isClosed()) {
             state.countIgnored();
             return NONE;
@@ -246,13 +246,13 @@ final class ClientSessions {
         leave(client, GRACE_OVER);
     }
 
-    void goodbye(final int client) {
+    public void goodbye(final int client) {
         state.peers.remove(clients.get(client, ClientTable.SESSION_ID));
         clients.set(client, ClientTable.SESSION_ID, NO_SESSION);
         leave(client, SAID_GOODBYE);
     }
 
-    void expel(final long sessionId) {
+    public void expel(final long sessionId) {
         final long peer = state.peers.get(sessionId);
         if (peer != NONE && (peer & 1) == PlacementState.CLIENT) {
             goodbye((int) (peer >> 1));

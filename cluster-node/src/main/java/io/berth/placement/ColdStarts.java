@@ -11,10 +11,10 @@ import io.berth.schemas.protocol.StartCause;
  * Starts of sandboxes for what waits: how many a function lacks, where they go, and the capacity
  * that is made for them where none fits.
  */
-final class ColdStarts {
+public final class ColdStarts {
     private static final int MAX_STARTS = 16;
 
-    final WorkerChoice choice;
+    public final WorkerChoice choice;
     private final PlacementCore core;
     private final PlacementState state;
     private final FunctionTable functions;

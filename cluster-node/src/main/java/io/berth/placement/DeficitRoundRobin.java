@@ -14,7 +14,7 @@ import io.berth.placement.state.TenantTable;
  * <p>Rounds are counted for the whole cell; a tenant's deficit is brought up to date when it is
  * needed. So no step ever walks over the tenants, however many rounds a large sandbox takes.
  */
-final class DeficitRoundRobin {
+public final class DeficitRoundRobin {
     private final PlacementCore core;
     private final PlacementState state;
     private final TenantTable tenants;
@@ -44,7 +44,7 @@ final class DeficitRoundRobin {
     /**
      * @return what the tenant may still take in this round, in MB; 0 or less: nothing.
      */
-    long deficitMb(final int tenant) {
+    public long deficitMb(final int tenant) {
         final long quantumMb = quantumMb(tenant);
         final long deficitMb = tenants.get(tenant, TenantTable.DEFICIT_MB);
         final long rounds = cell.get(CellTable.ROUND) - tenants.get(tenant, TenantTable.ROUND);

@@ -22,7 +22,7 @@ import java.util.List;
  * entry on every node, so that equal states give equal digests, and what has parted shows unless it
  * is the same again by then. A mark that comes while a walk is under way is answered by that walk.
  */
-final class DigestWalk {
+public final class DigestWalk {
     /** Records taken in one entry; a state with no more is taken in the entry of the mark. */
     static final int MAX_RECORDS = 4_096;
 
@@ -63,7 +63,7 @@ final class DigestWalk {
     // ---- the mark
 
     /** An operator marks the digest: answered now, or when a walk has come to its end. */
-    void mark(
+    public void mark(
             final long sessionId,
             final long correlationId,
             final long entries,

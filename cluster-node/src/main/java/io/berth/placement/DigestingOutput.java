@@ -4,14 +4,14 @@ import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.StateDigest;
 
 /** Adds every output, its kind and its values, to the rolling digest (rule 37) and passes it on. */
-final class DigestingOutput implements PlacementOutput {
+public final class DigestingOutput implements PlacementOutput {
     private static final long FIRST_KIND = EgressMessage.FIRST_KIND;
 
     private final PlacementOutput output;
     private final StateDigest digest;
     private final FeatureLevel level;
 
-    DigestingOutput(
+    public DigestingOutput(
             final PlacementOutput output, final StateDigest digest, final FeatureLevel level) {
         this.level = level;
         this.output = output;

@@ -56,7 +56,7 @@ public abstract class EgressMessage {
         return MessageHeaderEncoder.ENCODED_LENGTH + write(buffer);
     }
 
-    static BooleanType bool(final boolean value) {
+    public static BooleanType bool(final boolean value) {
         return value ? BooleanType.TRUE : BooleanType.FALSE;
     }
 

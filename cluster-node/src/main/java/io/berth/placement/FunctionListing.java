@@ -49,7 +49,7 @@ public record FunctionListing(
             long timeoutNs,
             int memoryMb) {}
 
-    static FunctionListing page(final PlacementState state, final Query query) {
+    public static FunctionListing page(final PlacementState state, final Query query) {
         final int tenant = state.tenantsByName.getValue(query.tenant);
         if (tenant == NONE) {
             return new FunctionListing(-1, 0, 0, List.of());

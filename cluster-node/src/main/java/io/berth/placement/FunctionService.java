@@ -15,7 +15,7 @@ import io.berth.schemas.protocol.SandboxKind;
  * Functions and tenants: created, versioned, limited, deleted and retired; what their runs and
  * starts take.
  */
-final class FunctionService {
+public final class FunctionService {
     private static final long NONE_RESERVED = PlacementCommands.FunctionSettings.NONE_RESERVED;
     private static final int DEFAULT_TENANT_QUEUE = 100_000;
     private static final int AVERAGE_SHIFT = 3;
@@ -35,11 +35,11 @@ final class FunctionService {
 
     // ---- names
 
-    int findTenant(final String name) {
+    public int findTenant(final String name) {
         return name == null ? NONE : state.tenantsByName.getValue(name);
     }
 
-    int find(final String tenantName, final String name) {
+    public int find(final String tenantName, final String name) {
         final int tenant = findTenant(tenantName);
         return tenant == NONE || name == null
                 ? NONE

@@ -8,7 +8,7 @@ import io.berth.placement.state.RecordTable;
 import io.berth.schemas.protocol.RejectReason;
 
 /** What a Hello of any peer has to pass before it is looked at. */
-final class HelloValidator {
+public final class HelloValidator {
     private final PlacementCore core;
     private final PlacementState state;
 
@@ -20,7 +20,7 @@ final class HelloValidator {
     /**
      * @return whether the Hello was refused, and answered.
      */
-    boolean refuses(
+    public boolean refuses(
             final long sessionId,
             final long nonceHigh,
             final long nonceLow,

@@ -19,7 +19,7 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxState;
 
 /** What operators ask about open invocations, and their cancel. */
-final class InvocationQueries {
+public final class InvocationQueries {
     static final int INVOCATION_FIXED_BYTES = 87;
 
     /** Cursors from here on are of slots whose holder was told LOST, by sandbox and number. */
@@ -35,7 +35,7 @@ final class InvocationQueries {
         this.table = state.invocations;
     }
 
-    void describe(final long sessionId, final long correlationId, final long invocationId) {
+    public void describe(final long sessionId, final long correlationId, final long invocationId) {
         final int invocation = find(invocationId);
         final InvocationPage page = new InvocationPage();
         page.reason = reasonOf(invocation);
@@ -50,7 +50,7 @@ final class InvocationQueries {
      * Does what a Cancel of its client would: what waits ends at once, for what is placed the
      * worker's word decides (rule 21). Also where no answer is owed any more.
      */
-    void cancel(final long sessionId, final long correlationId, final long invocationId) {
+    public void cancel(final long sessionId, final long correlationId, final long invocationId) {
         final int invocation = find(invocationId);
         if (invocation != NONE) {
             core.invocations.cancel(invocation);
@@ -64,7 +64,7 @@ final class InvocationQueries {
     }
 
     /** Open invocations, then slots that are still counted though their holder was told LOST. */
-    void list(final long sessionId, final long correlationId, final long cursor) {
+    public void list(final long sessionId, final long correlationId, final long cursor) {
         if (hasLostSlots() && cursor >= LOST_SLOTS && cursor != Operators.NO_MORE) {
             listLostSlots(sessionId, correlationId, cursor - LOST_SLOTS);
             return;

@@ -12,7 +12,7 @@ import io.berth.schemas.protocol.RejectReason;
  * which is not dead before it is over. So a lowered lease needs nobody's confirmation, and a worker
  * that knows no long ones keeps lease and graces of the settings.
  */
-final class Leases {
+public final class Leases {
     private static final long LONGEST_NS = 30_000_000_000L;
 
     /** A busy worker gets a long lease no more often than this. */
@@ -32,7 +32,7 @@ final class Leases {
         this.workers = state.workers;
     }
 
-    RejectReason set(final long leaseNs) {
+    public RejectReason set(final long leaseNs) {
         if (!state.isInitialised()) {
             return RejectReason.NOT_INITIALISED;
         }
@@ -74,7 +74,7 @@ final class Leases {
         return state.settings.workerShortGraceNs() + extraNs() + extraNs() / SLOW_CLOCK;
     }
 
-    long leaseNs() {
+    public long leaseNs() {
         return state.settings.leaseNs() + extraNs();
     }
 

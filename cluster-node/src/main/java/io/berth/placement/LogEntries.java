@@ -4,9 +4,9 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.StateDigest;
 
 /** What every log entry begins and ends with: the digest, cluster time, due deadlines, sweeps. */
-final class LogEntries {
-    final PlacementCore core;
-    final StateDigest digest;
+public final class LogEntries {
+    public final PlacementCore core;
+    public final StateDigest digest;
     private final PlacementState state;
     private long count;
     private long digestBefore = StateDigest.START;
@@ -20,14 +20,14 @@ final class LogEntries {
     /**
      * @return entries opened so far.
      */
-    long count() {
+    public long count() {
         return count;
     }
 
     /**
      * @return rolling digest before the newest entry.
      */
-    long digestBefore() {
+    public long digestBefore() {
         return digestBefore;
     }
 
@@ -50,7 +50,7 @@ final class LogEntries {
      *
      * @return the digest, for what the entry says.
      */
-    StateDigest begin(final int kind, final long timestampNs) {
+    public StateDigest begin(final int kind, final long timestampNs) {
         open(kind);
         digest.add(timestampNs);
         state.time.advance(timestampNs);

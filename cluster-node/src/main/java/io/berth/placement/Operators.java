@@ -30,9 +30,9 @@ import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 
 /** What operators ask: settings of the cell, functions, tenants, lists and counts. */
-final class Operators {
+public final class Operators {
     /** Cursor that says that there is no more. */
-    static final long NO_MORE = 0xFFFF_FFFFL;
+    public static final long NO_MORE = 0xFFFF_FFFFL;
 
     static final int PAGE_BYTES = 1024;
     static final int PAGE_FIXED_BYTES = 48;
@@ -57,7 +57,8 @@ final class Operators {
 
     // ---- cell
 
-    void initialise(final long sessionId, final long correlationId, final CellSettings settings) {
+    public void initialise(
+            final long sessionId, final long correlationId, final CellSettings settings) {
         if (state.isInitialised()) {
             final boolean isSame = state.settings.equals(settings);
             answer(
@@ -78,7 +79,7 @@ final class Operators {
     }
 
     /** Says what has come of a command. */
-    void answer(
+    public void answer(
             final long sessionId,
             final long correlationId,
             final long id,
@@ -88,7 +89,7 @@ final class Operators {
     }
 
     /** Answers the request of an operator. */
-    void send(final OperatorMessage answer, final long sessionId, final long correlationId) {
+    public void send(final OperatorMessage answer, final long sessionId, final long correlationId) {
         answer.sessionId = sessionId;
         answer.correlationId = correlationId;
         core.output.send(answer);
@@ -104,7 +105,7 @@ final class Operators {
 
     // ---- functions, tenants
 
-    void createFunction(
+    public void createFunction(
             final long sessionId,
             final long correlationId,
             final PlacementCommands.FunctionSettings settings) {
@@ -125,7 +126,7 @@ final class Operators {
                 RejectReason.NONE);
     }
 
-    void setBookings(
+    public void setBookings(
             final long sessionId,
             final long correlationId,
             final String tenant,
@@ -147,7 +148,7 @@ final class Operators {
         }
     }
 
-    void setPerSandbox(
+    public void setPerSandbox(
             final long sessionId,
             final long correlationId,
             final String tenant,
@@ -188,7 +189,7 @@ final class Operators {
         }
     }
 
-    void deleteFunction(
+    public void deleteFunction(
             final long sessionId,
             final long correlationId,
             final String tenant,
@@ -211,7 +212,7 @@ final class Operators {
         answer(sessionId, correlationId, functionId, version, RejectReason.NONE);
     }
 
-    void setTenant(final OperatorRequests.SetTenant request) {
+    public void setTenant(final OperatorRequests.SetTenant request) {
         final long sessionId = request.sessionId();
         final long correlationId = request.correlationId();
         if (isRefused(sessionId, correlationId)) {
@@ -241,7 +242,7 @@ final class Operators {
         answer(sessionId, correlationId, index, 0, RejectReason.NONE);
     }
 
-    void resolveFunction(
+    public void resolveFunction(
             final long sessionId,
             final long correlationId,
             final String tenant,
@@ -261,7 +262,7 @@ final class Operators {
 
     // ---- lists
 
-    void describeFunction(
+    public void describeFunction(
             final long sessionId,
             final long correlationId,
             final String tenant,
@@ -283,7 +284,7 @@ final class Operators {
         return function == NONE ? RejectReason.UNKNOWN_FUNCTION : RejectReason.NONE;
     }
 
-    void listFunctions(final long sessionId, final long correlationId, final long cursor) {
+    public void listFunctions(final long sessionId, final long correlationId, final long cursor) {
         final FunctionTable functions = state.functions;
         final FunctionPage page = new FunctionPage();
         page.reason = reasonOfList();
@@ -341,13 +342,13 @@ final class Operators {
                 + Limits.utf8Length(worker.labels());
     }
 
-    void listWorkers(final long sessionId, final long correlationId, final long cursor) {
+    public void listWorkers(final long sessionId, final long correlationId, final long cursor) {
         final WorkerPage page = new WorkerPage();
         fill(page, state.workers, cursor, index -> true, this::describe, this::bytesOf);
         send(page, sessionId, correlationId);
     }
 
-    void listTenants(final long sessionId, final long correlationId, final long cursor) {
+    public void listTenants(final long sessionId, final long correlationId, final long cursor) {
         final TenantPage page = new TenantPage();
         page.reason = reasonOfList();
         fill(
@@ -406,7 +407,7 @@ final class Operators {
 
     // ---- counts
 
-    OperatorMessages.Status status(final long entries, final long rollingDigest) {
+    public OperatorMessages.Status status(final long entries, final long rollingDigest) {
         final CellTable cell = state.cell;
         final FleetCounts fleet = state.fleet;
         return new OperatorMessages.Status(

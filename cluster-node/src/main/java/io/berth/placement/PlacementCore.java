@@ -6,16 +6,16 @@ import io.berth.placement.state.StateDigest;
 /**
  * The state and the collaborators that change it, wired once; each does one part of every command.
  */
-final class PlacementCore {
-    final PlacementState state = new PlacementState();
+public final class PlacementCore {
+    public final PlacementState state = new PlacementState();
     final PlacementOutput output;
     final SimulatedPolicies simulated;
     final StepBudget steps = new StepBudget();
     final ConcurrencyLimits limits = new ConcurrencyLimits(state);
     final ScaleUpBudget scaleUp = new ScaleUpBudget(this);
-    final StartFailures startFailures = new StartFailures(this);
-    final WorkerCommands commands;
-    final Sandboxes sandboxes;
+    public final StartFailures startFailures = new StartFailures(this);
+    public final WorkerCommands commands;
+    public final Sandboxes sandboxes;
     final SharedSandboxes shared;
     final SharedEviction sharedEviction;
     final ProvisionedConcurrency provisioned;
@@ -23,41 +23,41 @@ final class PlacementCore {
     final Eviction eviction;
     final ResponseCache responses;
     final Invocations invocations;
-    final Bookings bookings;
+    public final Bookings bookings;
     final Recalls recalls;
     final QueueScheduler scheduler;
-    final ColdStarts starts;
-    final FunctionService functionService;
+    public final ColdStarts starts;
+    public final FunctionService functionService;
     final Versions versions = new Versions(this);
-    final Aliases aliases = new Aliases(this);
-    final VersionOperators versionOperators = new VersionOperators(this);
-    final ClientSessions clientSessions;
-    final RequestHandler requests;
-    final WorkerSessions workerSessions;
-    final Leases leases;
-    final WorkerEventHandler workerEvents;
-    final WorkerReports workerReports;
+    public final Aliases aliases = new Aliases(this);
+    public final VersionOperators versionOperators = new VersionOperators(this);
+    public final ClientSessions clientSessions;
+    public final RequestHandler requests;
+    public final WorkerSessions workerSessions;
+    public final Leases leases;
+    public final WorkerEventHandler workerEvents;
+    public final WorkerReports workerReports;
     final Sweeps sweeps;
     final Deadlines deadlines;
-    final Operators operators;
-    final CellPolicy cellPolicy;
-    final WorkerDrains workerDrains;
-    final InvocationQueries invocationQueries;
-    final BookingQueries bookingQueries;
-    final WaitReason waitReason;
-    final DigestWalk digestWalk;
-    final DeficitRoundRobin roundRobin;
+    public final Operators operators;
+    public final CellPolicy cellPolicy;
+    public final WorkerDrains workerDrains;
+    public final InvocationQueries invocationQueries;
+    public final BookingQueries bookingQueries;
+    public final WaitReason waitReason;
+    public final DigestWalk digestWalk;
+    public final DeficitRoundRobin roundRobin;
     final CapacityQueue capacity;
-    final WarmPool warm;
+    public final WarmPool warm;
     final SandboxDemand demand;
-    final CellEpochs epochs;
-    final HelloValidator hellos;
-    final WorkerLoads loads = new WorkerLoads(this);
+    public final CellEpochs epochs;
+    public final HelloValidator hellos;
+    public final WorkerLoads loads = new WorkerLoads(this);
     final CpuGate cpuGate = new CpuGate(this);
-    final Rebalancer rebalancer = new Rebalancer(this);
+    public final Rebalancer rebalancer = new Rebalancer(this);
     final FairShares shares = new FairShares(this);
     final TenantQuotas quotas = new TenantQuotas(this);
-    PlacementObserver observer = PlacementObserver.NONE;
+    public PlacementObserver observer = PlacementObserver.NONE;
 
     PlacementCore(
             final PlacementOutput output,

@@ -9,7 +9,7 @@ import io.berth.schemas.protocol.StartCause;
  * nothing of it, so a cell decides the same with and without one. Must not throw. Durations in
  * nanoseconds.
  */
-interface PlacementObserver {
+public interface PlacementObserver {
     PlacementObserver NONE = new PlacementObserver() {};
 
     /** Why a sandbox is started. */

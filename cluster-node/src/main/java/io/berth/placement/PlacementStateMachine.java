@@ -159,7 +159,7 @@ public final class PlacementStateMachine implements PlacementCommands, Placement
         return worker == NONE ? NONE : state.workers.get(worker, WorkerTable.SESSION_ID);
     }
 
-    PlacementState state() {
+    public PlacementState state() {
         return state;
     }
 

@@ -15,7 +15,7 @@ import io.berth.schemas.protocol.StartCause;
  * with a free core, for which no call waits, and it ends a booking once an idle sandbox would serve
  * its client clearly faster. The client then asks again and gets that sandbox.
  */
-final class Rebalancer {
+public final class Rebalancer {
     /** A move must make calls this much faster, in thousandths, so that load does not swing. */
     private static final int GAIN = 1_400;
 
@@ -49,7 +49,7 @@ final class Rebalancer {
     /**
      * A worker's account of its bookings begins. At most one of them moves, as load lags behind.
      */
-    void useBegins() {
+    public void useBegins() {
         hasMoved = false;
         surplusEnded = 0;
     }

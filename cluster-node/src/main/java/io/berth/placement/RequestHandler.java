@@ -20,7 +20,7 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.InvokeFlags;
 
 /** Invoke, Cancel, Release and Resync of clients, over their request slots (rules 12 to 14). */
-final class RequestHandler {
+public final class RequestHandler {
     private static final int MAX_PRIORITY = 2;
     private static final int MAX_ZONE_BYTE = 255;
     private static final int HALF = 32;
@@ -50,7 +50,7 @@ final class RequestHandler {
 
     // ---- Invoke
 
-    void invoke(final int client, final Invoke request) {
+    public void invoke(final int client, final Invoke request) {
         final int requestSlot = request.requestSlot;
         final long sequence = request.sequence;
         if (!isSlot(client, requestSlot)) {
@@ -423,7 +423,7 @@ final class RequestHandler {
 
     // ---- Cancel, Release
 
-    void cancel(final int client, final int requestSlot, final long sequence) {
+    public void cancel(final int client, final int requestSlot, final long sequence) {
         if (!isSlot(client, requestSlot)) {
             refuseSlot(client, requestSlot, sequence);
             return;
@@ -445,7 +445,8 @@ final class RequestHandler {
         }
     }
 
-    void release(final int client, final int requestSlot, final long sequence, final long token) {
+    public void release(
+            final int client, final int requestSlot, final long sequence, final long token) {
         final int slot = clients.get(client, ClientTable.SLOT_BASE) + requestSlot;
         final boolean isOpen =
                 isSlot(client, requestSlot)
@@ -468,7 +469,7 @@ final class RequestHandler {
 
     // ---- Resync
 
-    void resync(final int client, final int requestSlot, final long sequence) {
+    public void resync(final int client, final int requestSlot, final long sequence) {
         if (!isSlot(client, requestSlot)) {
             refuseSlot(client, requestSlot, sequence);
             return;

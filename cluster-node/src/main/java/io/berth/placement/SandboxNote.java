@@ -10,9 +10,9 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartCause;
 
 /** Why a sandbox was started, and what spoke for its worker then. Reused. */
-final class SandboxNote {
+public final class SandboxNote {
     long sandboxId;
-    StartCause cause;
+    public StartCause cause;
     PlacementPolicy policy;
     long startNs;
     int workers;
@@ -20,8 +20,8 @@ final class SandboxNote {
     int onWorker;
     int inZone;
     boolean isHighLoad;
-    boolean isByLoad;
-    boolean avoidedSuspects;
+    public boolean isByLoad;
+    public boolean avoidedSuspects;
 
     /** Nothing is known of this sandbox. */
     void clear(final long id) {

@@ -24,7 +24,7 @@ import io.berth.schemas.protocol.WorkerState;
  * The life of a sandbox: STARTING, IDLE, BUSY, STOPPING, LOST, STUCK; who counts it and where it is
  * listed.
  */
-final class Sandboxes {
+public final class Sandboxes {
     private static final int MAX_REPOOL_STEPS = 256;
 
     /** Sandboxes passed over for one step of the entry. */
@@ -124,7 +124,7 @@ final class Sandboxes {
     /**
      * @return whether its worker no longer carries the labels that its function requires.
      */
-    boolean lacksLabels(final int sandbox) {
+    public boolean lacksLabels(final int sandbox) {
         final long required =
                 functions.get(table.get(sandbox, SandboxTable.FUNCTION), FunctionTable.LABELS);
         final int worker = table.get(sandbox, SandboxTable.WORKER);
@@ -134,7 +134,7 @@ final class Sandboxes {
     /**
      * @return whether its function is deleted or has a newer version.
      */
-    boolean isFormer(final int sandbox) {
+    public boolean isFormer(final int sandbox) {
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         return functions.get(function, FunctionTable.DELETED) == 1
                 || functions.get(function, FunctionTable.VERSION)

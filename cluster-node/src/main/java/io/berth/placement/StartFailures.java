@@ -20,7 +20,7 @@ import io.berth.schemas.protocol.SandboxKind;
  * <p>Where workers say that a start can't mend itself, nobody waits for another: after a few in a
  * row invocations are rejected at once, and one start is tried each time that the pause is over.
  */
-final class StartFailures {
+public final class StartFailures {
     /** Passes of a search for a worker, each with fewer scruples than the one before. */
     static final int PASSES = 3;
 
@@ -79,12 +79,12 @@ final class StartFailures {
                 && functions.get(function, FunctionTable.LAST_FAILED_WORKER) == nameOf(worker);
     }
 
-    boolean isSuspect(final int worker) {
+    public boolean isSuspect(final int worker) {
         return workers.get(worker, WorkerTable.SUSPECT_UNTIL_NS) > state.nowNs();
     }
 
     /** Whether a start of the function is likely to fail on the worker. */
-    boolean isSuspectFor(final int function, final int worker) {
+    public boolean isSuspectFor(final int function, final int worker) {
         return isSuspect(worker) || isFaultyFor(function, worker);
     }
 
@@ -116,7 +116,7 @@ final class StartFailures {
     // ---- what happens
 
     /** A worker says why a start failed there, before or after its event. */
-    void told(
+    public void told(
             final long sessionId,
             final long functionId,
             final int functionVersion,

@@ -17,10 +17,10 @@ import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
 
 /** Shows the tables to visitors. */
-final class StateWalk {
+public final class StateWalk {
     private StateWalk() {}
 
-    static void heldSlots(final PlacementState state, final HeldSlotVisitor visitor) {
+    public static void heldSlots(final PlacementState state, final HeldSlotVisitor visitor) {
         final SandboxTable sandboxes = state.sandboxes;
         for (int i = 0; i < sandboxes.highWater(); i++) {
             final int first = sandboxes.isLive(i) ? state.slots.first(i) : NONE;
@@ -40,7 +40,7 @@ final class StateWalk {
         }
     }
 
-    static void invocations(final PlacementState state, final InvocationVisitor visitor) {
+    public static void invocations(final PlacementState state, final InvocationVisitor visitor) {
         final InvocationTable table = state.invocations;
         for (int i = 0; i < table.highWater(); i++) {
             if (table.isLive(i)) {
@@ -66,7 +66,7 @@ final class StateWalk {
         }
     }
 
-    static void sandboxes(final PlacementState state, final SandboxVisitor visitor) {
+    public static void sandboxes(final PlacementState state, final SandboxVisitor visitor) {
         final SandboxTable table = state.sandboxes;
         for (int i = 0; i < table.highWater(); i++) {
             if (table.isLive(i)) {
@@ -85,7 +85,7 @@ final class StateWalk {
         }
     }
 
-    static void tenants(final PlacementCore core, final TenantVisitor visitor) {
+    public static void tenants(final PlacementCore core, final TenantVisitor visitor) {
         final TenantTable table = core.state.tenants;
         for (int i = 0; i < table.highWater(); i++) {
             if (table.isLive(i)) {
@@ -103,7 +103,7 @@ final class StateWalk {
         }
     }
 
-    static void workers(final PlacementState state, final WorkerVisitor visitor) {
+    public static void workers(final PlacementState state, final WorkerVisitor visitor) {
         final WorkerTable table = state.workers;
         for (int i = 0; i < table.highWater(); i++) {
             if (table.isLive(i)) {
@@ -121,7 +121,7 @@ final class StateWalk {
         }
     }
 
-    static void load(final PlacementState state, final LoadVisitor visitor) {
+    public static void load(final PlacementState state, final LoadVisitor visitor) {
         final WorkerTable workers = state.workers;
         for (int i = 0; i < workers.highWater(); i++) {
             if (workers.isLive(i)) {

@@ -25,7 +25,7 @@ import java.util.function.IntFunction;
  * What operators ask about versions and aliases. A change names the revision that it was made for,
  * so that of two at a time one is refused, and a repeat changes nothing more.
  */
-final class VersionOperators {
+public final class VersionOperators {
     static final int PAGE_FIXED_BYTES = 65;
     static final int QUALIFIER_FIXED_BYTES = 35;
 
@@ -41,7 +41,7 @@ final class VersionOperators {
         deployments = state.deployments;
     }
 
-    void change(final ChangeFunction change) {
+    public void change(final ChangeFunction change) {
         guarded(
                 change.guard(),
                 change.tenant(),
@@ -49,7 +49,7 @@ final class VersionOperators {
                 base -> base == NONE ? RejectReason.UNKNOWN_FUNCTION : apply(base, change));
     }
 
-    void deploy(final DeployFunction deploy) {
+    public void deploy(final DeployFunction deploy) {
         final FunctionSettings settings = deploy.settings();
         guarded(deploy.guard(), settings.tenant(), settings.name(), base -> deploy(base, deploy));
     }
@@ -169,7 +169,7 @@ final class VersionOperators {
         };
     }
 
-    void list(final ListVersions question) {
+    public void list(final ListVersions question) {
         final int base = core.functionService.find(question.tenant(), question.name());
         final VersionPage page = new VersionPage();
         page.reason = base == NONE ? core.operators.reasonOf(base) : refusalOf(base, "");

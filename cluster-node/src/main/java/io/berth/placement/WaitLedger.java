@@ -12,7 +12,7 @@ import java.util.List;
  * the difference between two readings, so a change of cause costs the same for a queue of any
  * length. It belongs to the {@link CallJournal}: its size is fixed, and no decision reads it.
  */
-final class WaitLedger {
+public final class WaitLedger {
     /** A power of two. Of two waiting functions that meet in one account, the first keeps it. */
     private static final int ACCOUNTS = 1_024;
 
@@ -37,13 +37,13 @@ final class WaitLedger {
     private static final int NO_CAUSE = -1;
 
     /** The totals of one account at one moment. Reused. */
-    static final class Reading {
+    public static final class Reading {
         private final long[] totalNs = new long[CAUSES.size()];
 
         /** Of the account; 0 if the function had none. */
         private long serial;
 
-        void clear() {
+        public void clear() {
             serial = 0;
         }
     }
@@ -63,14 +63,14 @@ final class WaitLedger {
     private final WaitReason reasons;
     private long serials;
 
-    WaitLedger(final PlacementCore core) {
+    public WaitLedger(final PlacementCore core) {
         state = core.state;
         reasons = core.waitReason;
         Arrays.setAll(accounts, i -> new Account());
     }
 
     /** Records what the queue of the function waits for from now on. */
-    void observe(final int function) {
+    public void observe(final int function) {
         final boolean waits = queued(function) > 0;
         final Account account = waits ? open(function) : find(function);
         if (account == null) {
@@ -88,7 +88,7 @@ final class WaitLedger {
         }
     }
 
-    void read(final int function, final Reading reading) {
+    public void read(final int function, final Reading reading) {
         final Account account = open(function);
         reading.serial = account == null ? 0 : account.serial;
         for (int cause = 0; account != null && cause < CAUSES.size(); cause++) {
@@ -103,7 +103,7 @@ final class WaitLedger {
      * @param start taken when the call's new sandbox was started, or null. From then on only a
      *     concurrency limit could hold this call; other causes concerned the calls behind it.
      */
-    void explain(
+    public void explain(
             final int function, final Reading arrival, final Reading start, final CallNote note) {
         final Account account = find(function);
         if (account == null || account.serial != arrival.serial) {
@@ -131,7 +131,7 @@ final class WaitLedger {
     }
 
     /** How long the function's queue has waited for CPU since the reading; 0 if it is not known. */
-    long cpuWaitNs(final int function, final Reading since) {
+    public long cpuWaitNs(final int function, final Reading since) {
         final Account account = find(function);
         return account == null || account.serial != since.serial
                 ? 0
@@ -139,13 +139,13 @@ final class WaitLedger {
     }
 
     /** The calls of the function that wait for this cause now. */
-    int queuedFor(final int function, final RejectReason cause) {
+    public int queuedFor(final int function, final RejectReason cause) {
         final Account account = find(function);
         return account != null && account.cause == CAUSES.indexOf(cause) ? queued(function) : 0;
     }
 
     /** The calls of all functions that wait for this cause now. */
-    int queuedFor(final RejectReason cause) {
+    public int queuedFor(final RejectReason cause) {
         final int wanted = CAUSES.indexOf(cause);
         int calls = 0;
         for (final Account account : accounts) {

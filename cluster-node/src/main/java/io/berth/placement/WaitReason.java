@@ -8,7 +8,7 @@ import io.berth.placement.state.PlacementState;
 import io.berth.schemas.protocol.RejectReason;
 
 /** Why an invocation waits: told at its deadline, and to an operator who asks. */
-final class WaitReason {
+public final class WaitReason {
     private final PlacementCore core;
     private final PlacementState state;
     private final FunctionTable functions;
@@ -42,7 +42,7 @@ final class WaitReason {
      * What the queue of a function waits for, for observers. Unlike {@link #cause} it takes no
      * steps: it reads where the scheduler has left the function.
      */
-    RejectReason atAGlance(final int function) {
+    public RejectReason atAGlance(final int function) {
         final RejectReason limit = core.limits.blocking(function);
         if (limit != RejectReason.NONE) {
             return limit;
@@ -84,7 +84,7 @@ final class WaitReason {
      * Whether a healthy worker has room for the function but no start slot. It takes no steps, and
      * also holds below feature level 3, where decisions call that a lack of capacity.
      */
-    boolean fitsBehindStarts(final int function) {
+    public boolean fitsBehindStarts(final int function) {
         final CapacityIndex index = state.candidates.behindStarts();
         sought = function;
         final int found =
@@ -168,7 +168,7 @@ final class WaitReason {
     /**
      * @return what counts against that limit.
      */
-    long current(final int invocation, final RejectReason cause) {
+    public long current(final int invocation, final RejectReason cause) {
         return currentOf(state.invocations.get(invocation, InvocationTable.FUNCTION), cause);
     }
 
@@ -190,7 +190,7 @@ final class WaitReason {
     /**
      * @return what the limit allows.
      */
-    long allowed(final int invocation, final RejectReason cause) {
+    public long allowed(final int invocation, final RejectReason cause) {
         return allowedOf(state.invocations.get(invocation, InvocationTable.FUNCTION), cause);
     }
 

@@ -10,7 +10,7 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.wire.CpuLoad;
 
 /** Finds the started sandbox that serves next. */
-final class WarmPool {
+public final class WarmPool {
     private static final int MAX_POOL_STEPS = 64;
     private static final int MAX_COMPARED = 32;
 
@@ -59,7 +59,7 @@ final class WarmPool {
     }
 
     /** For observers: whether load made the last {@link #take} pass over the preferred sandbox. */
-    boolean wasByLoad() {
+    public boolean wasByLoad() {
         return wasByLoad;
     }
 

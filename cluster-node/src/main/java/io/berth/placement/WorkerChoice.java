@@ -13,7 +13,7 @@ import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.wire.CpuLoad;
 
 /** Finds the worker for a new sandbox by the policy. */
-final class WorkerChoice implements ColdPlacementPolicy.Fleet {
+public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
 
     /** Workers that are compared by their load. In a larger fleet, this is a random sample. */
     private static final int MAX_COMPARED = 32;
@@ -90,7 +90,7 @@ final class WorkerChoice implements ColdPlacementPolicy.Fleet {
     }
 
     /** For observers: whether load made the last {@link #choose} override the policy. */
-    boolean wasByLoad() {
+    public boolean wasByLoad() {
         return wasByLoad;
     }
 

@@ -22,7 +22,7 @@ import io.berth.schemas.protocol.SandboxKind;
  * Commands to workers: numbered without gaps, kept until confirmed, sent again while they are not
  * (rule 19).
  */
-final class WorkerCommands {
+public final class WorkerCommands {
     static final int START = 1;
     static final int STOP = 2;
     static final int REVOKE = 3;
@@ -136,7 +136,7 @@ final class WorkerCommands {
     }
 
     /** Sends again from the oldest unconfirmed one on. */
-    void resendFromFirst(final int worker) {
+    public void resendFromFirst(final int worker) {
         resend(worker, state.nowNs());
     }
 

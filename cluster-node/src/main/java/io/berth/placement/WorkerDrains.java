@@ -20,7 +20,7 @@ import io.berth.schemas.protocol.WorkerState;
  * is drained with its zone are kept apart, each with its own deadline; the worker is in use again
  * when neither holds and it has not said Draining itself.
  */
-final class WorkerDrains {
+public final class WorkerDrains {
     /** Workers that are brought in line with the evacuated zones in one step. */
     static final int MAX_WORKERS = 256;
 
@@ -41,7 +41,7 @@ final class WorkerDrains {
 
     // ---- commands
 
-    void drain(
+    public void drain(
             final long sessionId,
             final long correlationId,
             final String name,
@@ -58,7 +58,7 @@ final class WorkerDrains {
     }
 
     /** For a worker whose machine is gone. */
-    void forget(final long sessionId, final long correlationId, final String name) {
+    public void forget(final long sessionId, final long correlationId, final String name) {
         final int worker = name == null ? NONE : state.workersByName.getValue(name);
         final RejectReason reason =
                 worker != NONE && core.workerSessions.isHeardOf(worker)
@@ -72,7 +72,7 @@ final class WorkerDrains {
         answer(sessionId, correlationId, workerId, RejectReason.NONE);
     }
 
-    void undrain(final long sessionId, final long correlationId, final String name) {
+    public void undrain(final long sessionId, final long correlationId, final String name) {
         final int worker = find(name);
         if (isRefused(sessionId, correlationId, reasonOf(worker))) {
             return;
@@ -82,7 +82,7 @@ final class WorkerDrains {
         answer(sessionId, correlationId, state.workerId(worker), RejectReason.NONE);
     }
 
-    void evacuate(
+    public void evacuate(
             final long sessionId, final long correlationId, final int zone, final long deadlineNs) {
         final boolean isInRange = isZone(zone) && isDeadline(deadlineNs);
         if (isRefused(
@@ -97,7 +97,7 @@ final class WorkerDrains {
         answer(sessionId, correlationId, 0, RejectReason.NONE);
     }
 
-    void restore(final long sessionId, final long correlationId, final int zone) {
+    public void restore(final long sessionId, final long correlationId, final int zone) {
         if (isRefused(
                 sessionId,
                 correlationId,

@@ -12,7 +12,7 @@ import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 
 /** The word of workers: applied in number order, each number once (rules 18, 20 to 23). */
-final class WorkerEventHandler {
+public final class WorkerEventHandler {
     /** Of one message. */
     private static final int MAX_EVENTS = 64;
 
@@ -33,7 +33,7 @@ final class WorkerEventHandler {
         this.workers = state.workers;
     }
 
-    void apply(final int worker, final long number, final WorkerEvent event) {
+    public void apply(final int worker, final long number, final WorkerEvent event) {
         if (number != workers.get(worker, WorkerTable.LAST_EVENT_APPLIED) + 1) {
             // A repeat, or above a gap: the acknowledgement says from where to send again.
             return;
@@ -53,7 +53,7 @@ final class WorkerEventHandler {
     }
 
     /** All events of a message are applied: what is free now stays so. */
-    void applied() {
+    public void applied() {
         for (int i = 0; i < toServeSize; i += 2) {
             core.recalls.serve(toServe[i], toServe[i + 1]);
         }

@@ -19,7 +19,7 @@ import io.berth.wire.CpuLoad;
  * start computes, so the worker reports that demand, and each report replaces the estimates that
  * were added since the previous one. A wrong or lost report therefore leaves no lasting error.
  */
-final class WorkerLoads {
+public final class WorkerLoads {
     /**
      * Slots whose charge follows a new CPU share at once. The others keep theirs until they end.
      */
@@ -44,12 +44,12 @@ final class WorkerLoads {
 
     // ---- questions
 
-    boolean reports(final int worker) {
+    public boolean reports(final int worker) {
         return workers.get(worker, WorkerTable.AVAILABLE_CPU) > 0;
     }
 
     /** Millicores that the calls and starts on the worker need. */
-    long demand(final int worker) {
+    public long demand(final int worker) {
         return workers.get(worker, WorkerTable.CHARGED_DEMAND)
                 + workers.get(worker, WorkerTable.BOOKED_DEMAND)
                 + workers.get(worker, WorkerTable.START_DEMAND);
@@ -116,7 +116,7 @@ final class WorkerLoads {
         return functions.get(function, FunctionTable.CPU_SHARE);
     }
 
-    OperatorPages.WorkerCpu describe(final int worker) {
+    public OperatorPages.WorkerCpu describe(final int worker) {
         return new OperatorPages.WorkerCpu(
                 workers.get(worker, WorkerTable.CORES),
                 workers.get(worker, WorkerTable.AVAILABLE_CPU),
@@ -220,7 +220,7 @@ final class WorkerLoads {
     // ---- reports
 
     /** Applies a report. Values out of range are clamped, since a report only guides choices. */
-    void report(final int worker, final LoadReport report) {
+    public void report(final int worker, final LoadReport report) {
         final boolean hadStartSlot = state.candidates.hasStartSlot(worker);
         final boolean wasFaulty = workers.get(worker, WorkerTable.FAULTY) == 1;
         final int sign = state.isActive(worker) ? 1 : 0;

@@ -15,7 +15,7 @@ import io.berth.placement.state.WorkerTable;
  * Reports of what a worker holds, judged only for what their numbers cover and only when whole
  * (rule 27).
  */
-final class WorkerReports {
+public final class WorkerReports {
     private final PlacementCore core;
     private final PlacementState state;
     private final WorkerTable workers;
@@ -34,7 +34,7 @@ final class WorkerReports {
      *
      * @return whether this part is the next of the report.
      */
-    boolean isNext(final int worker, final WorkerReport part) {
+    public boolean isNext(final int worker, final WorkerReport part) {
         if (part.chunk() == 0) {
             workers.set(worker, WorkerTable.REPORT_ID, part.reportId());
             nextStamp(worker);
@@ -59,7 +59,7 @@ final class WorkerReports {
         return isNext;
     }
 
-    void keep(final int worker, final WorkerReportSlot slot) {
+    public void keep(final int worker, final WorkerReportSlot slot) {
         final int sandbox = state.findSandbox(worker, slot.sandboxId());
         if (sandbox == NONE) {
             if (slot.sandboxSlot() == 0 || !state.level.isAtLeast(2)) {
@@ -135,7 +135,7 @@ final class WorkerReports {
     }
 
     /** The report is whole: what the worker holds is judged by it. */
-    void end(final int worker) {
+    public void end(final int worker) {
         workers.set(worker, WorkerTable.REPORT_NEXT_CHUNK, NONE);
         core.sweeps.add(worker, SweepKind.REPORT);
     }

@@ -19,7 +19,7 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerState;
 
 /** Registrations of workers: Hello, silence, grace, death, return (rules 3, 6, 24 to 26). */
-final class WorkerSessions {
+public final class WorkerSessions {
     private static final int ACTIVE = WorkerState.ACTIVE.value();
     private static final int DISCONNECTED = WorkerState.DISCONNECTED.value();
     private static final int DEAD = WorkerState.DEAD.value();
@@ -52,7 +52,7 @@ final class WorkerSessions {
                 && hello.sessionId() != NO_SESSION;
     }
 
-    void hello(final WorkerHello hello) {
+    public void hello(final WorkerHello hello) {
         if (!isValid(hello)) {
             reject(hello, 0, RejectReason.INVALID_ARGUMENT);
             return;
@@ -278,7 +278,7 @@ final class WorkerSessions {
      * @return the worker if the message is of its current registration and session, else -1, and
      *     what is to be said is said.
      */
-    int current(
+    public int current(
             final long sessionId,
             final long workerId,
             final long registrationEpoch,
@@ -335,7 +335,7 @@ final class WorkerSessions {
                 worker, WorkerTable.LAST_HEARD_TERM, state.cell.get(CellTable.LEADERSHIP_TERM_ID));
     }
 
-    void acknowledge(final int worker, final long pulseNumber) {
+    public void acknowledge(final int worker, final long pulseNumber) {
         ack.lastEventApplied = workers.get(worker, WorkerTable.LAST_EVENT_APPLIED);
         ack.pulseNumber = pulseNumber;
         send(ack, worker);
@@ -387,7 +387,7 @@ final class WorkerSessions {
     }
 
     /** Nothing runs there any more. */
-    void goodbye(final int worker) {
+    public void goodbye(final int worker) {
         bury(worker, true);
     }
 

@@ -39,20 +39,20 @@ import java.util.List;
 import java.util.Map;
 
 /** A cell under test that reads like what happens to it: one state machine, its peers, the time. */
-final class Cell {
-    static final long MS = 1_000_000L;
-    static final long ADMIN = 1;
-    static final int MAY_WAIT = 1;
+public final class Cell {
+    public static final long MS = 1_000_000L;
+    public static final long ADMIN = 1;
+    public static final int MAY_WAIT = 1;
     static final int PREVIOUS_ENDED = 4;
-    static final int MAY_BOOK = 8;
+    public static final int MAY_BOOK = 8;
 
-    final RecordingOutput out = new RecordingOutput();
-    PlacementStateMachine machine = new PlacementStateMachine(out.asOutput());
+    public final RecordingOutput out = new RecordingOutput();
+    public PlacementStateMachine machine = new PlacementStateMachine(out.asOutput());
     long nowNs = 1_000_000 * MS;
     private long nextSession = 100;
     private final Map<String, PlacementCommands.FunctionSettings> functions = new HashMap<>();
 
-    static Cell started() {
+    public static Cell started() {
         return started(CellSettings.defaults(42, 1, 2));
     }
 
@@ -81,7 +81,7 @@ final class Cell {
     }
 
     /** Lets the time pass in ticks, as the cluster timer would. */
-    void pass(final long ms) {
+    public void pass(final long ms) {
         long left = ms;
         while (left > 0) {
             final long step = left < 100 ? left : 100;
@@ -108,11 +108,11 @@ final class Cell {
                 100);
     }
 
-    long function(final String name) {
+    public long function(final String name) {
         return function(settings(name));
     }
 
-    long function(final PlacementCommands.FunctionSettings settings) {
+    public long function(final PlacementCommands.FunctionSettings settings) {
         functions.put(settings.name(), settings);
         machine.receive(nowNs, new CreateFunction(ADMIN, 7, settings));
         check();
@@ -123,7 +123,7 @@ final class Cell {
         return result.longArg(2);
     }
 
-    void tenantLimit(final String tenant, final int limit) {
+    public void tenantLimit(final String tenant, final int limit) {
         machine.receive(nowNs, new SetTenant(ADMIN, 8, tenant, limit, 1, 100_000));
         check();
     }
@@ -169,9 +169,9 @@ final class Cell {
 
     // ---- clients
 
-    final class Client {
+    public final class Client {
         long session;
-        final long id;
+        public final long id;
         final long secretHigh;
         final long secretLow;
         final int slots;
@@ -184,11 +184,12 @@ final class Cell {
             slots = (int) welcome.longArg(8);
         }
 
-        void invoke(final int slot, final long sequence, final long functionId, final int flags) {
+        public void invoke(
+                final int slot, final long sequence, final long functionId, final int flags) {
             invoke(slot, sequence, functionId, flags, 5_000);
         }
 
-        void invoke(
+        public void invoke(
                 final int slot,
                 final long sequence,
                 final long functionId,
@@ -256,7 +257,7 @@ final class Cell {
         }
     }
 
-    Client client() {
+    public Client client() {
         return client(newSession(), 16);
     }
 
@@ -273,7 +274,7 @@ final class Cell {
 
     // ---- workers
 
-    final class Worker {
+    public final class Worker {
         String labels = "";
         final String name;
         final long incarnation;
@@ -332,7 +333,7 @@ final class Cell {
                     machine.state().workers.get(CellIds.index(id), WorkerTable.LAST_COMMAND_ISSUED);
         }
 
-        void event(final WorkerEventKind kind, final long sandboxId, final long token) {
+        public void event(final WorkerEventKind kind, final long sandboxId, final long token) {
             event(kind, sandboxId, token, RefuseReason.NONE);
         }
 
@@ -366,7 +367,7 @@ final class Cell {
         }
 
         /** The last word on a booking. */
-        void bookingOver(final WorkerEventKind kind, final Said placed, final long lastRun) {
+        public void bookingOver(final WorkerEventKind kind, final Said placed, final long lastRun) {
             applyAll();
             final WorkerEvents events =
                     message(WorkerEvents.class, session, id, epoch, applied, nextEvent, ++pulse);
@@ -396,13 +397,13 @@ final class Cell {
         }
 
         /** Takes bookings. */
-        void use() {
+        public void use() {
             machine.receive(nowNs, message(BookingUse.class, session, id, epoch));
             check();
         }
 
         /** Tells of runs of 10 ms under a booking. */
-        void use(final Said placed, final long runs, final long failures) {
+        public void use(final Said placed, final long runs, final long failures) {
             final BookingUse use = message(BookingUse.class, session, id, epoch);
             completed += runs - failures;
             failed += failures;
@@ -433,7 +434,7 @@ final class Cell {
         }
 
         /** Answers the newest start command. @return the sandbox. */
-        long startLast() {
+        public long startLast() {
             final long sandbox = out.last("startSandbox").longArg(4);
             event(WorkerEventKind.STARTED, sandbox, 0);
             return sandbox;
@@ -444,7 +445,7 @@ final class Cell {
         return worker(name, 1, 1024);
     }
 
-    Worker worker(final String name, final long incarnation, final int memoryMb) {
+    public Worker worker(final String name, final long incarnation, final int memoryMb) {
         final Worker worker = new Worker(name, incarnation);
         worker.hello(newSession(), 1, memoryMb);
         return worker;

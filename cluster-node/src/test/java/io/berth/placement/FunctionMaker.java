@@ -3,7 +3,7 @@ package io.berth.placement;
 import io.berth.schemas.protocol.SandboxKind;
 
 /** Settings of a function under test: those of {@link Cell#settings} but for what is said. */
-final class FunctionMaker {
+public final class FunctionMaker {
     private final String tenant;
     private final String name;
     private long reserved = PlacementCommands.FunctionSettings.NONE_RESERVED;
@@ -25,7 +25,7 @@ final class FunctionMaker {
         return new FunctionMaker("acme", name);
     }
 
-    static FunctionMaker of(final String tenant, final String name) {
+    public static FunctionMaker of(final String tenant, final String name) {
         return new FunctionMaker(tenant, name);
     }
 
@@ -69,7 +69,7 @@ final class FunctionMaker {
         return this;
     }
 
-    FunctionMaker code(final String text) {
+    public FunctionMaker code(final String text) {
         code = text;
         return this;
     }

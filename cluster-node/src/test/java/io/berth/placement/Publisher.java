@@ -18,25 +18,25 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.Route;
 
 /** An operator of the versions of the function "f" of a {@link Cell}. */
-final class Publisher {
+public final class Publisher {
     private final Cell cell;
     private long correlationId = 100;
 
-    Publisher(final Cell cell) {
+    public Publisher(final Cell cell) {
         this.cell = cell;
     }
 
-    RejectReason say(final IngressMessage message) {
+    public RejectReason say(final IngressMessage message) {
         cell.machine.receive(cell.nowNs, message);
         cell.check();
         return (RejectReason) cell.out.last("adminResult").args()[4];
     }
 
-    RejectReason put(final FunctionMaker function) {
+    public RejectReason put(final FunctionMaker function) {
         return say(new CreateFunction(Cell.ADMIN, 1, function.settings()));
     }
 
-    RejectReason delete(final String name) {
+    public RejectReason delete(final String name) {
         return say(new DeleteFunction(Cell.ADMIN, 1, "acme", name));
     }
 
@@ -59,7 +59,7 @@ final class Publisher {
         return say(new ChangeFunction(action, route, provisioned, "acme", "f", alias, guard()));
     }
 
-    Guard guard() {
+    public Guard guard() {
         final Said page = page(0);
         return new Guard(Cell.ADMIN, correlationId++, page.longArg(5), page.longArg(6), "");
     }

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Keeps every output as its name and arguments, of a message its fields. */
-final class RecordingOutput {
+public final class RecordingOutput {
     /** One output. */
-    record Said(String name, Object[] args) {
-        long longArg(final int at) {
+    public record Said(String name, Object[] args) {
+        public long longArg(final int at) {
             return ((Number) args[at]).longValue();
         }
 
@@ -21,7 +21,7 @@ final class RecordingOutput {
 
     final List<Said> said = new ArrayList<>();
 
-    PlacementOutput asOutput() {
+    public PlacementOutput asOutput() {
         return (PlacementOutput)
                 Proxy.newProxyInstance(
                         PlacementOutput.class.getClassLoader(),
@@ -55,7 +55,7 @@ final class RecordingOutput {
         return all.get(all.size() - 1);
     }
 
-    Said last(final String name) {
+    public Said last(final String name) {
         for (int i = said.size() - 1; i >= 0; i--) {
             if (said.get(i).name().equals(name)) {
                 return said.get(i);
@@ -80,7 +80,7 @@ final class RecordingOutput {
         return !all(name).isEmpty();
     }
 
-    void clear() {
+    public void clear() {
         said.clear();
     }
 }

@@ -6,10 +6,10 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Saves and loads in memory. */
-final class Snapshots {
+public final class Snapshots {
     private Snapshots() {}
 
-    static List<byte[]> save(final PlacementStateMachine machine) {
+    public static List<byte[]> save(final PlacementStateMachine machine) {
         final List<byte[]> records = new ArrayList<>();
         machine.saveTo(
                 (buffer, offset, length) -> {
@@ -21,7 +21,8 @@ final class Snapshots {
         return records;
     }
 
-    static PlacementStateMachine load(final List<byte[]> records, final PlacementOutput output) {
+    public static PlacementStateMachine load(
+            final List<byte[]> records, final PlacementOutput output) {
         final PlacementStateMachine copy = new PlacementStateMachine(output);
         final SnapshotLoader loader = copy.loader();
         for (final byte[] record : records) {
