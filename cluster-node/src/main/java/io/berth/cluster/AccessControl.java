@@ -1,8 +1,8 @@
 package io.berth.cluster;
 
-import io.berth.placement.ClientRequests.Expel;
-import io.berth.placement.EgressMessage;
 import io.berth.placement.PlacementHeart;
+import io.berth.placement.message.ClientRequests.Expel;
+import io.berth.placement.message.EgressMessage;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.ChangeKeysDecoder;

@@ -2,9 +2,9 @@ package io.berth.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.placement.OperatorMessages.AdminResult;
-import io.berth.placement.OperatorMessages.CellEpochReply;
-import io.berth.placement.OperatorMessages.OperatorMessage;
+import io.berth.placement.message.OperatorMessages.AdminResult;
+import io.berth.placement.message.OperatorMessages.CellEpochReply;
+import io.berth.placement.message.OperatorMessages.OperatorMessage;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.OnBehalfOfDecoder;

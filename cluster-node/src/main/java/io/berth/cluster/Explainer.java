@@ -1,8 +1,8 @@
 package io.berth.cluster;
 
-import io.berth.placement.CallJournal;
-import io.berth.placement.CallNote;
-import io.berth.placement.OperatorMessages;
+import io.berth.placement.message.OperatorMessages;
+import io.berth.placement.view.CallJournal;
+import io.berth.placement.view.CallNote;
 import io.berth.schemas.protocol.ExplainDecoder;
 import io.berth.schemas.protocol.ExplainedCallDecoder;
 import io.berth.schemas.protocol.ExplainedCallEncoder;

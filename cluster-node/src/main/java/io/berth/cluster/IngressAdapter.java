@@ -1,11 +1,11 @@
 package io.berth.cluster;
 
-import io.berth.placement.ClientMessages.Rejected;
-import io.berth.placement.ClientRequests.Invoke;
-import io.berth.placement.IngressMessage;
-import io.berth.placement.OperatorMessages.AdminResult;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementOutput;
+import io.berth.placement.message.ClientMessages.Rejected;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.IngressMessage;
+import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeCellEpochDecoder;

@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.IngressMessage;
+import io.berth.placement.message.IngressMessage;
 import io.berth.schemas.protocol.BooleanType;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;

@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.OperatorMessages.AdminResult;
+import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.ExplainDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;

@@ -1,15 +1,15 @@
 package io.berth.cluster;
 
-import io.berth.placement.ClientMessages.FunctionResolved;
-import io.berth.placement.ClientMessages.HelloRejected;
-import io.berth.placement.ClientMessages.Rejected;
-import io.berth.placement.EgressMessage;
-import io.berth.placement.OperatorMessages.AdminResult;
-import io.berth.placement.OperatorPages.FunctionPage;
-import io.berth.placement.OperatorPages.HeldCallsPage;
-import io.berth.placement.OperatorPages.InvocationPage;
-import io.berth.placement.OperatorPages.TenantPage;
 import io.berth.placement.PlacementHeart;
+import io.berth.placement.message.ClientMessages.FunctionResolved;
+import io.berth.placement.message.ClientMessages.HelloRejected;
+import io.berth.placement.message.ClientMessages.Rejected;
+import io.berth.placement.message.EgressMessage;
+import io.berth.placement.message.OperatorMessages.AdminResult;
+import io.berth.placement.message.OperatorPages.FunctionPage;
+import io.berth.placement.message.OperatorPages.HeldCallsPage;
+import io.berth.placement.message.OperatorPages.InvocationPage;
+import io.berth.placement.message.OperatorPages.TenantPage;
 import io.berth.schemas.protocol.BookingUseDecoder;
 import io.berth.schemas.protocol.CancelDecoder;
 import io.berth.schemas.protocol.CancelInvocationDecoder;

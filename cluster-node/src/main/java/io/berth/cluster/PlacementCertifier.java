@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.ClientMessages.Placed;
+import io.berth.placement.message.ClientMessages.Placed;
 import io.berth.schemas.protocol.KeyFinding;
 import io.berth.wire.KeyFile;
 import io.berth.wire.PlacementMac;

@@ -1,7 +1,7 @@
 package io.berth.cluster;
 
-import io.berth.placement.CallJournal;
-import io.berth.placement.CellOverview;
+import io.berth.placement.view.CallJournal;
+import io.berth.placement.view.CellOverview;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

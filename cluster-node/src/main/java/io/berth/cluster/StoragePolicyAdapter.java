@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.OperatorMessages.AdminResult;
+import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.placement.state.FeatureLevel;

@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.CellDirectory;
+import io.berth.placement.view.CellDirectory;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 

@@ -1,9 +1,9 @@
 package io.berth.node;
 
 import io.berth.metrics.Samples;
-import io.berth.placement.CellOverview;
-import io.berth.placement.CellOverview.Latency;
-import io.berth.placement.CpuFigures;
+import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.CellOverview.Latency;
+import io.berth.placement.view.CpuFigures;
 import io.berth.wire.CpuLoad;
 import java.util.Arrays;
 import java.util.Map;

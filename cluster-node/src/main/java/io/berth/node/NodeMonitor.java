@@ -8,7 +8,7 @@ import io.berth.metrics.Samples;
 import io.berth.node.repair.NodeIntegrity;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.CodeKeeper;
-import io.berth.placement.CellOverview;
+import io.berth.placement.view.CellOverview;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

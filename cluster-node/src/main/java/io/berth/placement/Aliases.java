@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.VersionMessages.FunctionRoute;
+import io.berth.placement.message.VersionMessages.FunctionRoute;
 import io.berth.placement.state.AliasTable;
 import io.berth.placement.state.DeploymentTable;
 import io.berth.placement.state.PlacementState;

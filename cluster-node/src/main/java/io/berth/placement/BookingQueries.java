@@ -1,11 +1,12 @@
 package io.berth.placement;
 
-import io.berth.placement.OperatorPages.FunctionDescription;
-import io.berth.placement.OperatorPages.FunctionPage;
-import io.berth.placement.OperatorPages.HeldCallsDescription;
-import io.berth.placement.OperatorPages.HeldCallsPage;
-import io.berth.placement.OperatorPages.InvocationDescription;
-import io.berth.placement.OperatorPages.InvocationPage;
+import io.berth.placement.message.OperatorPages.FunctionDescription;
+import io.berth.placement.message.OperatorPages.FunctionPage;
+import io.berth.placement.message.OperatorPages.HeldCallsDescription;
+import io.berth.placement.message.OperatorPages.HeldCallsPage;
+import io.berth.placement.message.OperatorPages.InvocationDescription;
+import io.berth.placement.message.OperatorPages.InvocationPage;
+import io.berth.placement.message.Preface;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;

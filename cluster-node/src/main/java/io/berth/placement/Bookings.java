@@ -2,8 +2,8 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.WorkerRequests.BookingRuns;
-import io.berth.placement.WorkerRequests.BookingUse;
+import io.berth.placement.message.WorkerRequests.BookingRuns;
+import io.berth.placement.message.WorkerRequests.BookingUse;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;

@@ -2,7 +2,8 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.OperatorMessages.CellEpochReply;
+import io.berth.placement.message.OperatorMessages;
+import io.berth.placement.message.OperatorMessages.CellEpochReply;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.Limits;

@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.OperatorMessages.PolicyReply;
+import io.berth.placement.message.OperatorMessages.PolicyReply;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;

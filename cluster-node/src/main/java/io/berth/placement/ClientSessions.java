@@ -4,9 +4,9 @@ import static io.berth.placement.state.PlacementState.CELL;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.placement.state.RecordTable.NO_SESSION;
 
-import io.berth.placement.ClientMessages.ClientUnknown;
-import io.berth.placement.ClientMessages.ClientWelcome;
-import io.berth.placement.ClientMessages.HelloRejected;
+import io.berth.placement.message.ClientMessages.ClientUnknown;
+import io.berth.placement.message.ClientMessages.ClientWelcome;
+import io.berth.placement.message.ClientMessages.HelloRejected;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.InvocationTable;

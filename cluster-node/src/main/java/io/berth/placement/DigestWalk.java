@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.PlacementState.CELL;
 
-import io.berth.placement.OperatorMessages.DigestMarkReply;
+import io.berth.placement.message.OperatorMessages.DigestMarkReply;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.DeadlineHeap;

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.placement.message.OperatorPages;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.LabelNames;

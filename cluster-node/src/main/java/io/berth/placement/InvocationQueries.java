@@ -2,8 +2,8 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.OperatorPages.InvocationDescription;
-import io.berth.placement.OperatorPages.InvocationPage;
+import io.berth.placement.message.OperatorPages.InvocationDescription;
+import io.berth.placement.message.OperatorPages.InvocationPage;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;

@@ -7,7 +7,7 @@ import static io.berth.placement.state.InvocationTable.WANTED_ENDED;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.wire.InvokeFlags.MAY_BOOK;
 
-import io.berth.placement.ClientRequests.Invoke;
+import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;

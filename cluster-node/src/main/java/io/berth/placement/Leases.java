@@ -1,6 +1,7 @@
 package io.berth.placement;
 
-import io.berth.placement.WorkerMessages.LongLease;
+import io.berth.placement.message.Preface;
+import io.berth.placement.message.WorkerMessages.LongLease;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;

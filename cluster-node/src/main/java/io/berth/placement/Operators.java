@@ -2,13 +2,16 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.ClientMessages.FunctionResolved;
-import io.berth.placement.OperatorMessages.AdminResult;
-import io.berth.placement.OperatorMessages.OperatorMessage;
-import io.berth.placement.OperatorPages.FunctionPage;
-import io.berth.placement.OperatorPages.Page;
-import io.berth.placement.OperatorPages.TenantPage;
-import io.berth.placement.OperatorPages.WorkerPage;
+import io.berth.placement.message.ClientMessages.FunctionResolved;
+import io.berth.placement.message.OperatorMessages;
+import io.berth.placement.message.OperatorMessages.AdminResult;
+import io.berth.placement.message.OperatorMessages.OperatorMessage;
+import io.berth.placement.message.OperatorPages;
+import io.berth.placement.message.OperatorPages.FunctionPage;
+import io.berth.placement.message.OperatorPages.Page;
+import io.berth.placement.message.OperatorPages.TenantPage;
+import io.berth.placement.message.OperatorPages.WorkerPage;
+import io.berth.placement.message.OperatorRequests;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FleetCounts;

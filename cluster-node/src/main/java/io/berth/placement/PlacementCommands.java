@@ -1,6 +1,7 @@
 package io.berth.placement;
 
-import io.berth.placement.ClientRequests.Invoke;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.IngressMessage;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.SandboxKind;

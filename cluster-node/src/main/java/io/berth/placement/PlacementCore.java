@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import io.berth.placement.message.DigestingOutput;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.StateDigest;
 

@@ -3,6 +3,7 @@ package io.berth.placement;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.placement.view.CallJournal;
 
 /**
  * The state machine as the clustered service sees it: commands in, a snapshot out and in, and what

@@ -1,5 +1,7 @@
 package io.berth.placement;
 
+import io.berth.placement.message.EgressMessage;
+
 /**
  * What the placement state machine says, on every node, to whoever is told. The leader's publisher
  * turns it into egress; nothing here returns anything, so no decision can depend on whether a

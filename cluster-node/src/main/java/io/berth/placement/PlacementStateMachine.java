@@ -2,7 +2,8 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.ClientRequests.Invoke;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.IngressMessage;
 import io.berth.placement.snapshot.SnapshotException;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
@@ -19,6 +20,14 @@ import io.berth.placement.state.StateSnapshotWriter;
 import io.berth.placement.state.StructuralDigest;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
+import io.berth.placement.view.CallJournal;
+import io.berth.placement.view.HeldSlotVisitor;
+import io.berth.placement.view.InvocationVisitor;
+import io.berth.placement.view.LoadVisitor;
+import io.berth.placement.view.SandboxVisitor;
+import io.berth.placement.view.StateWalk;
+import io.berth.placement.view.TenantVisitor;
+import io.berth.placement.view.WorkerVisitor;
 
 /**
  * The heart: decides by the log alone which sandbox on which worker runs each invocation. Pure and

@@ -7,7 +7,7 @@ import static io.berth.placement.state.FunctionTable.SLOT;
 import static io.berth.placement.state.PlacementState.CELL;
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.ClientRequests.Invoke;
+import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;

@@ -4,9 +4,9 @@ import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.wire.InvokeFlags.MAY_WAIT;
 import static io.berth.wire.InvokeFlags.PREVIOUS_ENDED;
 
-import io.berth.placement.ClientMessages.NotKnown;
-import io.berth.placement.ClientMessages.Rejected;
-import io.berth.placement.ClientRequests.Invoke;
+import io.berth.placement.message.ClientMessages.NotKnown;
+import io.berth.placement.message.ClientMessages.Rejected;
+import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;

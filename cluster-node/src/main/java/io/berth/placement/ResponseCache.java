@@ -5,12 +5,12 @@ import static io.berth.placement.state.RequestSlotTable.EMPTY;
 import static io.berth.placement.state.RequestSlotTable.OPEN;
 import static io.berth.placement.state.RequestSlotTable.TOMBSTONE;
 
-import io.berth.placement.ClientMessages.BookingOver;
-import io.berth.placement.ClientMessages.Ended;
-import io.berth.placement.ClientMessages.Placed;
-import io.berth.placement.ClientMessages.Rejected;
-import io.berth.placement.ClientMessages.RequestMessage;
-import io.berth.placement.ClientMessages.Waiting;
+import io.berth.placement.message.ClientMessages.BookingOver;
+import io.berth.placement.message.ClientMessages.Ended;
+import io.berth.placement.message.ClientMessages.Placed;
+import io.berth.placement.message.ClientMessages.Rejected;
+import io.berth.placement.message.ClientMessages.RequestMessage;
+import io.berth.placement.message.ClientMessages.Waiting;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.FunctionTable;

@@ -3,11 +3,11 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.VersionMessages.ChangeFunction;
-import io.berth.placement.VersionMessages.DeployFunction;
-import io.berth.placement.VersionMessages.Guard;
-import io.berth.placement.VersionMessages.ListVersions;
-import io.berth.placement.VersionMessages.VersionPage;
+import io.berth.placement.message.VersionMessages.ChangeFunction;
+import io.berth.placement.message.VersionMessages.DeployFunction;
+import io.berth.placement.message.VersionMessages.Guard;
+import io.berth.placement.message.VersionMessages.ListVersions;
+import io.berth.placement.message.VersionMessages.VersionPage;
 import io.berth.placement.state.DeploymentTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;

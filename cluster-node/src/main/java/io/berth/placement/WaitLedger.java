@@ -3,6 +3,8 @@ package io.berth.placement;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
+import io.berth.placement.view.CallJournal;
+import io.berth.placement.view.CallNote;
 import io.berth.schemas.protocol.RejectReason;
 import java.util.Arrays;
 import java.util.List;

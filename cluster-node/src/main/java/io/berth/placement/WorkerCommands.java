@@ -2,13 +2,13 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.WorkerMessages.CancelRun;
-import io.berth.placement.WorkerMessages.KeepBooking;
-import io.berth.placement.WorkerMessages.RecallBooking;
-import io.berth.placement.WorkerMessages.RevokeToken;
-import io.berth.placement.WorkerMessages.SandboxCommand;
-import io.berth.placement.WorkerMessages.StartSandbox;
-import io.berth.placement.WorkerMessages.StopSandbox;
+import io.berth.placement.message.WorkerMessages.CancelRun;
+import io.berth.placement.message.WorkerMessages.KeepBooking;
+import io.berth.placement.message.WorkerMessages.RecallBooking;
+import io.berth.placement.message.WorkerMessages.RevokeToken;
+import io.berth.placement.message.WorkerMessages.SandboxCommand;
+import io.berth.placement.message.WorkerMessages.StartSandbox;
+import io.berth.placement.message.WorkerMessages.StopSandbox;
 import io.berth.placement.state.CommandTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;

@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.WorkerRequests.WorkerEvent;
+import io.berth.placement.message.WorkerRequests.WorkerEvent;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.Slots;

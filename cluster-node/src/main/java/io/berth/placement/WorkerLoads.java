@@ -3,6 +3,8 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.wire.CpuLoad.ONE;
 
+import io.berth.placement.message.LoadReport;
+import io.berth.placement.message.OperatorPages;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;

@@ -2,9 +2,9 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.WorkerMessages.ReportRequest;
-import io.berth.placement.WorkerRequests.WorkerReport;
-import io.berth.placement.WorkerRequests.WorkerReportSlot;
+import io.berth.placement.message.WorkerMessages.ReportRequest;
+import io.berth.placement.message.WorkerRequests.WorkerReport;
+import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.Slots;

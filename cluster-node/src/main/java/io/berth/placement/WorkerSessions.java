@@ -3,11 +3,11 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.placement.state.RecordTable.NO_SESSION;
 
-import io.berth.placement.WorkerMessages.RegistrationMessage;
-import io.berth.placement.WorkerMessages.WorkerAck;
-import io.berth.placement.WorkerMessages.WorkerUnknown;
-import io.berth.placement.WorkerMessages.WorkerWelcome;
-import io.berth.placement.WorkerRequests.WorkerHello;
+import io.berth.placement.message.WorkerMessages.RegistrationMessage;
+import io.berth.placement.message.WorkerMessages.WorkerAck;
+import io.berth.placement.message.WorkerMessages.WorkerUnknown;
+import io.berth.placement.message.WorkerMessages.WorkerWelcome;
+import io.berth.placement.message.WorkerRequests.WorkerHello;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.LabelNames;

@@ -1,20 +1,20 @@
 package io.berth.cluster;
 
-import io.berth.placement.CallJournal;
-import io.berth.placement.ClientMessages.ClientWelcome;
-import io.berth.placement.ClientMessages.Rejected;
-import io.berth.placement.EgressMessage;
 import io.berth.placement.Messages;
-import io.berth.placement.OperatorMessages;
-import io.berth.placement.OperatorMessages.DigestMarkReply;
-import io.berth.placement.OperatorMessages.StatusReply;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.message.ClientMessages.ClientWelcome;
+import io.berth.placement.message.ClientMessages.Rejected;
+import io.berth.placement.message.EgressMessage;
+import io.berth.placement.message.OperatorMessages;
+import io.berth.placement.message.OperatorMessages.DigestMarkReply;
+import io.berth.placement.message.OperatorMessages.StatusReply;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.placement.view.CallJournal;
 import io.berth.schemas.protocol.RejectReason;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

@@ -2,9 +2,9 @@ package io.berth.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.placement.OperatorRequests;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.message.OperatorRequests;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.ExplainEncoder;

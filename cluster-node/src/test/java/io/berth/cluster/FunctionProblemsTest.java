@@ -2,11 +2,11 @@ package io.berth.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.placement.ClientMessages.Placed;
-import io.berth.placement.ClientMessages.Rejected;
-import io.berth.placement.EgressMessage;
 import io.berth.placement.Messages;
-import io.berth.placement.WorkerMessages.StartSandbox;
+import io.berth.placement.message.ClientMessages.Placed;
+import io.berth.placement.message.ClientMessages.Rejected;
+import io.berth.placement.message.EgressMessage;
+import io.berth.placement.message.WorkerMessages.StartSandbox;
 import io.berth.schemas.protocol.FunctionProblemDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PlacementKind;

@@ -1,12 +1,12 @@
 package io.berth.cluster;
 
-import io.berth.placement.ClientMessages;
-import io.berth.placement.EgressMessage;
 import io.berth.placement.Messages;
-import io.berth.placement.OperatorMessages;
-import io.berth.placement.OperatorPages;
-import io.berth.placement.Preface;
-import io.berth.placement.WorkerMessages;
+import io.berth.placement.message.ClientMessages;
+import io.berth.placement.message.EgressMessage;
+import io.berth.placement.message.OperatorMessages;
+import io.berth.placement.message.OperatorPages;
+import io.berth.placement.message.Preface;
+import io.berth.placement.message.WorkerMessages;
 import io.berth.placement.state.PolicySettings;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

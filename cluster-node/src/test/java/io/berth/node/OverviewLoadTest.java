@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.node.control.ControlClient;
-import io.berth.placement.CellOverview;
-import io.berth.placement.CpuFigures;
+import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.CpuFigures;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.berth.placement.ClientRequests.Invoke;
-import io.berth.placement.OperatorRequests.SetPerSandbox;
-import io.berth.placement.OperatorRequests.SetPolicy;
-import io.berth.placement.WorkerRequests.BookingUse;
-import io.berth.placement.WorkerRequests.WorkerEvents;
-import io.berth.placement.WorkerRequests.WorkerGoodbye;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.OperatorRequests.SetPerSandbox;
+import io.berth.placement.message.OperatorRequests.SetPolicy;
+import io.berth.placement.message.WorkerRequests.BookingUse;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.WorkerTable;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.WorkerRequests.WorkerGoodbye;
+import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.SandboxTable;

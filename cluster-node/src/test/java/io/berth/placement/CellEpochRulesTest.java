@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.ClientRequests.ClientHello;
-import io.berth.placement.ClientRequests.ResolveFunction;
-import io.berth.placement.OperatorRequests.DeleteFunction;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.ClientRequests.ClientHello;
+import io.berth.placement.message.ClientRequests.ResolveFunction;
+import io.berth.placement.message.OperatorMessages;
+import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.state.CellTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;

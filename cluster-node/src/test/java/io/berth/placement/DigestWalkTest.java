@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorRequests.MarkDigest;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.OperatorRequests.MarkDigest;
 import io.berth.placement.state.FunctionTable;
 import org.junit.jupiter.api.Test;
 

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorPages.InvocationDescription;
-import io.berth.placement.OperatorRequests.CancelInvocation;
-import io.berth.placement.OperatorRequests.DescribeInvocation;
-import io.berth.placement.OperatorRequests.ForgetWorker;
-import io.berth.placement.OperatorRequests.ListInvocations;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.OperatorPages.InvocationDescription;
+import io.berth.placement.message.OperatorRequests.CancelInvocation;
+import io.berth.placement.message.OperatorRequests.DescribeInvocation;
+import io.berth.placement.message.OperatorRequests.ForgetWorker;
+import io.berth.placement.message.OperatorRequests.ListInvocations;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.ClientRequests.ClientHello;
-import io.berth.placement.ClientRequests.Invoke;
-import io.berth.placement.OperatorRequests.CreateFunction;
-import io.berth.placement.OperatorRequests.DeleteFunction;
-import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.ClientRequests.ClientHello;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.OperatorRequests.DeleteFunction;
+import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PlacementState;
 import io.berth.schemas.protocol.InvocationState;

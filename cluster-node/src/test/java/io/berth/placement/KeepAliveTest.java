@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorRequests.DeleteFunction;
+import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.HistogramTable;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorRequests.EvacuateZone;
-import io.berth.placement.OperatorRequests.RestoreZone;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.OperatorRequests.EvacuateZone;
+import io.berth.placement.message.OperatorRequests.RestoreZone;
 import io.berth.placement.state.CellIds;
 import io.berth.schemas.protocol.WorkerEventKind;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,7 @@
 package io.berth.placement;
 
-import io.berth.placement.ClientMessages.Placed;
+import io.berth.placement.message.ClientMessages.Placed;
+import io.berth.placement.message.EgressMessage;
 
 /** Remembers the token of the last placement and allocates nothing. */
 class LastToken implements PlacementOutput {

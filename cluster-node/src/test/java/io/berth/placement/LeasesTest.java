@@ -3,7 +3,7 @@ package io.berth.placement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.berth.placement.OperatorRequests.SetLease;
+import io.berth.placement.message.OperatorRequests.SetLease;
 import io.berth.schemas.protocol.RejectReason;
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.berth.placement.ClientRequests.Invoke;
-import io.berth.placement.WorkerRequests.BookingUse;
-import io.berth.placement.WorkerRequests.WorkerEvents;
-import io.berth.placement.WorkerRequests.WorkerPulse;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.LoadReport;
+import io.berth.placement.message.WorkerRequests.BookingUse;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.WorkerRequests.WorkerPulse;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;

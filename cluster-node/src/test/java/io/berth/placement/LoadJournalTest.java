@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.CellOverview.FleetLoad;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.view.CallJournal;
+import io.berth.placement.view.CallNote;
+import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.CellOverview.FleetLoad;
+import io.berth.placement.view.CpuFigures;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.StartCause;

@@ -5,7 +5,8 @@ import static io.berth.placement.Messages.message;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.WorkerRequests.WorkerPulse;
+import io.berth.placement.message.LoadReport;
+import io.berth.placement.message.WorkerRequests.WorkerPulse;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.RejectReason;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.ClientRequests.Invoke;
-import io.berth.placement.OperatorRequests.CreateFunction;
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.placement.state.CellIds;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.RejectReason;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.ClientRequests.Invoke;
-import io.berth.placement.OperatorRequests.SetMaxPayload;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.OperatorRequests.SetMaxPayload;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.PayloadLimits;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,9 @@
 package io.berth.placement;
 
-import io.berth.placement.ClientMessages.Placed;
-import io.berth.placement.WorkerMessages.StartSandbox;
-import io.berth.placement.WorkerMessages.StopSandbox;
+import io.berth.placement.message.ClientMessages.Placed;
+import io.berth.placement.message.EgressMessage;
+import io.berth.placement.message.WorkerMessages.StartSandbox;
+import io.berth.placement.message.WorkerMessages.StopSandbox;
 
 /** Remembers what a worker is to do next, oldest first, and allocates nothing. */
 final class MessageRing extends LastToken {

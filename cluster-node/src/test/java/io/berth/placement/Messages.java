@@ -1,5 +1,10 @@
 package io.berth.placement;
 
+import io.berth.placement.message.ClientRequests;
+import io.berth.placement.message.IngressMessage;
+import io.berth.placement.message.OperatorRequests;
+import io.berth.placement.message.VersionMessages;
+import io.berth.placement.message.WorkerRequests;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.ClientRequests.ResolveFunction;
-import io.berth.placement.OperatorRequests.CreateFunction;
-import io.berth.placement.OperatorRequests.DeleteFunction;
-import io.berth.placement.OperatorRequests.InitialiseCell;
-import io.berth.placement.OperatorRequests.ListFunctions;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.ClientRequests.ResolveFunction;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.OperatorRequests.DeleteFunction;
+import io.berth.placement.message.OperatorRequests.InitialiseCell;
+import io.berth.placement.message.OperatorRequests.ListFunctions;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;

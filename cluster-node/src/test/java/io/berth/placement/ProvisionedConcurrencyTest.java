@@ -3,10 +3,11 @@ package io.berth.placement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorRequests.DeleteFunction;
-import io.berth.placement.OperatorRequests.DescribeFunction;
-import io.berth.placement.OperatorRequests.DrainWorker;
-import io.berth.placement.OperatorRequests.UndrainWorker;
+import io.berth.placement.message.OperatorPages;
+import io.berth.placement.message.OperatorRequests.DeleteFunction;
+import io.berth.placement.message.OperatorRequests.DescribeFunction;
+import io.berth.placement.message.OperatorRequests.DrainWorker;
+import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.PolicySettings;

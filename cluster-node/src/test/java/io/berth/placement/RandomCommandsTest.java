@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
+import io.berth.placement.view.CallJournal;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package io.berth.placement;
 
-import io.berth.placement.OperatorRequests.DrainWorker;
-import io.berth.placement.OperatorRequests.EvacuateZone;
-import io.berth.placement.OperatorRequests.RestoreZone;
-import io.berth.placement.OperatorRequests.UndrainWorker;
+import io.berth.placement.message.OperatorRequests.DrainWorker;
+import io.berth.placement.message.OperatorRequests.EvacuateZone;
+import io.berth.placement.message.OperatorRequests.RestoreZone;
+import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import java.util.Random;
 
 /** Drains, evacuations and their ends at random; ends are more frequent, so that work goes on. */

@@ -1,8 +1,8 @@
 package io.berth.placement;
 
-import io.berth.placement.ClientRequests.ClientHello;
-import io.berth.placement.OperatorRequests.DescribeCellEpoch;
-import io.berth.placement.OperatorRequests.RaiseCellEpoch;
+import io.berth.placement.message.ClientRequests.ClientHello;
+import io.berth.placement.message.OperatorRequests.DescribeCellEpoch;
+import io.berth.placement.message.OperatorRequests.RaiseCellEpoch;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.CellTable;
 import java.util.Random;

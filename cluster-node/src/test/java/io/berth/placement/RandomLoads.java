@@ -1,10 +1,12 @@
 package io.berth.placement;
 
-import io.berth.placement.ClientRequests.Invoke;
-import io.berth.placement.OperatorRequests.CreateFunction;
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.WorkerRequests.WorkerEvents;
-import io.berth.placement.WorkerRequests.WorkerPulse;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.IngressMessage;
+import io.berth.placement.message.LoadReport;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.WorkerRequests.WorkerPulse;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.schemas.protocol.SandboxKind;

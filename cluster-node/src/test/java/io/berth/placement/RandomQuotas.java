@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorRequests.SetTenant;
+import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.state.TenantTable;
 import java.util.HashMap;
 import java.util.Map;

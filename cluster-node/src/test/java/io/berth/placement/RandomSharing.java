@@ -1,10 +1,11 @@
 package io.berth.placement;
 
-import io.berth.placement.OperatorRequests.CreateFunction;
-import io.berth.placement.OperatorRequests.SetPerSandbox;
-import io.berth.placement.WorkerRequests.WorkerEvents;
-import io.berth.placement.WorkerRequests.WorkerReport;
-import io.berth.placement.WorkerRequests.WorkerReportSlot;
+import io.berth.placement.message.IngressMessage;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.OperatorRequests.SetPerSandbox;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.WorkerRequests.WorkerReport;
+import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;

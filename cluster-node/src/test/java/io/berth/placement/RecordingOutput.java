@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import io.berth.placement.message.EgressMessage;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.berth.placement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.placement.message.IngressMessage;
 import io.berth.placement.state.FeatureLevel;
 import java.io.BufferedReader;
 import java.io.IOException;

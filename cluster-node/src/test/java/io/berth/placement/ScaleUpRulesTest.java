@@ -2,9 +2,10 @@ package io.berth.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.placement.OperatorRequests.DescribeFunction;
-import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.OperatorPages;
+import io.berth.placement.message.OperatorRequests.DescribeFunction;
+import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;

@@ -2,9 +2,9 @@ package io.berth.placement;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.berth.placement.OperatorRequests.SetPolicy;
-import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.OperatorRequests.SetPolicy;
+import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PolicySettings;

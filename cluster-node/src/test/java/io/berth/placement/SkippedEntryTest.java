@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.ClientRequests.ClientResync;
-import io.berth.placement.ClientRequests.ClientResyncRequest;
-import io.berth.placement.ClientRequests.Invoke;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.ClientRequests.ClientResync;
+import io.berth.placement.message.ClientRequests.ClientResyncRequest;
+import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.state.CellTable;
 import io.berth.schemas.protocol.RejectReason;
 import java.util.List;

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorRequests.DeleteFunction;
-import io.berth.placement.OperatorRequests.ListWorkers;
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.WorkerRequests.StartProblem;
+import io.berth.placement.message.OperatorPages;
+import io.berth.placement.message.OperatorRequests.DeleteFunction;
+import io.berth.placement.message.OperatorRequests.ListWorkers;
+import io.berth.placement.message.WorkerRequests.StartProblem;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.berth.placement;
 
-import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.FunctionTable;
 import io.berth.schemas.protocol.SandboxKind;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorRequests.SetTenant;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.TenantTable;

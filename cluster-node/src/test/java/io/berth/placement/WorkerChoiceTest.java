@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.ClientRequests.Invoke;
-import io.berth.placement.OperatorRequests.DescribePolicy;
-import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.OperatorRequests.DescribePolicy;
+import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.DeadlineQueue;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.WorkerRequests.WorkerGoodbye;
-import io.berth.placement.WorkerRequests.WorkerReport;
-import io.berth.placement.WorkerRequests.WorkerReportSlot;
+import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
+import io.berth.placement.message.WorkerRequests.WorkerReport;
+import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.WorkerTable;

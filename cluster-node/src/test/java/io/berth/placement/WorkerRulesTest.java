@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.WorkerRequests.WorkerGoodbye;
+import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.InvocationState;

@@ -3,7 +3,7 @@ package io.berth.node.control;
 import io.berth.cluster.ServiceWindow;
 import io.berth.cluster.WorkerContact;
 import io.berth.control.ControlException;
-import io.berth.placement.CallJournal;
+import io.berth.placement.view.CallJournal;
 import io.berth.repeat.Look;
 import io.berth.repeat.Search;
 import io.berth.repeat.Sighting;

@@ -4,7 +4,7 @@ import io.berth.cluster.ServiceWindow;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.logs.LogQuery;
-import io.berth.placement.FunctionIds;
+import io.berth.placement.view.FunctionIds;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.Semaphore;

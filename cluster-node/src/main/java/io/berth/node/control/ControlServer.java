@@ -19,7 +19,7 @@ import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.node.storage.NodeLog;
 import io.berth.node.storage.SnapshotBackup;
-import io.berth.placement.CellOverview;
+import io.berth.placement.view.CellOverview;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;

@@ -7,7 +7,7 @@ import io.berth.code.CodeStore;
 import io.berth.code.Manifest;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
-import io.berth.placement.FunctionListing;
+import io.berth.placement.view.FunctionListing;
 import io.berth.schemas.protocol.SandboxKind;
 import java.io.IOException;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import io.berth.logs.LogPage;
 import io.berth.logs.LogQuery;
 import io.berth.logs.NewestLines;
 import io.berth.logs.WorkerLogQuery;
-import io.berth.placement.FunctionIds;
+import io.berth.placement.view.FunctionIds;
 import io.berth.schemas.protocol.WorkerState;
 import java.io.IOException;
 import java.io.InputStream;

@@ -11,7 +11,7 @@ import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStatus;
 import io.berth.node.access.NodeAccess;
-import io.berth.placement.CodeRoots;
+import io.berth.placement.view.CodeRoots;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.berth.placement.protocol;
 
-import io.berth.placement.EgressMessage;
 import io.berth.placement.Messages;
 import io.berth.placement.PlacementOutput;
+import io.berth.placement.message.EgressMessage;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Proxy;

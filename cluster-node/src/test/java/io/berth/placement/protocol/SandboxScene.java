@@ -2,8 +2,8 @@ package io.berth.placement.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.placement.OperatorMessages.Status;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.OperatorMessages.Status;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.schemas.protocol.RefuseReason;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.contract.ContractCell;
 import io.berth.contract.ContractTable;
 import io.berth.contract.ContractTables;
-import io.berth.placement.OperatorMessages.Status;
+import io.berth.placement.message.OperatorMessages.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.berth.placement.protocol;
 
 import static io.berth.placement.Messages.message;
 
-import io.berth.placement.WorkerRequests.WorkerEvents;
-import io.berth.placement.WorkerRequests.WorkerReportSlot;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
 import io.berth.schemas.protocol.SandboxState;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.berth.client.WorkerInfo;
 import io.berth.ops.output.LoadText;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
-import io.berth.placement.CpuFigures;
+import io.berth.placement.view.CpuFigures;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.wire.CpuLoad;
 import java.io.PrintStream;

@@ -12,7 +12,7 @@ import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.output.Errors;
-import io.berth.placement.CellOverview;
+import io.berth.placement.view.CellOverview;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.time.Duration;

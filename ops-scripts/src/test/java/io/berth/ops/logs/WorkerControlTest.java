@@ -11,7 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.WorkerContact;
 import io.berth.metrics.HttpServers;
 import io.berth.node.control.WorkerControlClient;
-import io.berth.placement.CellDirectory;
+import io.berth.placement.view.CellDirectory;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.transport.FreePorts;
 import io.berth.wire.KeyFile;

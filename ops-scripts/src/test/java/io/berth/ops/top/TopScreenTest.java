@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.ops.cluster.CellLook;
 import io.berth.ops.cluster.NodeView;
-import io.berth.placement.CellOverview;
-import io.berth.placement.CellOverview.FleetLoad;
-import io.berth.placement.CellOverview.WorkerUse;
-import io.berth.placement.CpuFigures;
+import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.CellOverview.FleetLoad;
+import io.berth.placement.view.CellOverview.WorkerUse;
+import io.berth.placement.view.CpuFigures;
 import io.berth.schemas.protocol.WorkerState;
 import java.time.Instant;
 import java.util.List;

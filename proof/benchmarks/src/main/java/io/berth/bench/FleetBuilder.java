@@ -1,6 +1,6 @@
 package io.berth.bench;
 
-import io.berth.placement.OperatorRequests.InitialiseCell;
+import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.state.CellSettings;
 
 /** Makes the fleet of a {@link FleetPlan}, function by function. */

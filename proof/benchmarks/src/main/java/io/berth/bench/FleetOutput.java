@@ -1,18 +1,18 @@
 package io.berth.bench;
 
-import io.berth.placement.ClientMessages.ClientWelcome;
-import io.berth.placement.ClientMessages.Placed;
-import io.berth.placement.ClientMessages.Rejected;
-import io.berth.placement.EgressMessage;
-import io.berth.placement.OperatorMessages.AdminResult;
-import io.berth.placement.OperatorMessages.Status;
-import io.berth.placement.OperatorMessages.StatusReply;
 import io.berth.placement.PlacementOutput;
-import io.berth.placement.WorkerMessages.RevokeToken;
-import io.berth.placement.WorkerMessages.SandboxCommand;
-import io.berth.placement.WorkerMessages.StartSandbox;
-import io.berth.placement.WorkerMessages.StopSandbox;
-import io.berth.placement.WorkerMessages.WorkerWelcome;
+import io.berth.placement.message.ClientMessages.ClientWelcome;
+import io.berth.placement.message.ClientMessages.Placed;
+import io.berth.placement.message.ClientMessages.Rejected;
+import io.berth.placement.message.EgressMessage;
+import io.berth.placement.message.OperatorMessages.AdminResult;
+import io.berth.placement.message.OperatorMessages.Status;
+import io.berth.placement.message.OperatorMessages.StatusReply;
+import io.berth.placement.message.WorkerMessages.RevokeToken;
+import io.berth.placement.message.WorkerMessages.SandboxCommand;
+import io.berth.placement.message.WorkerMessages.StartSandbox;
+import io.berth.placement.message.WorkerMessages.StopSandbox;
+import io.berth.placement.message.WorkerMessages.WorkerWelcome;
 import io.berth.placement.state.CellIds;
 import io.berth.schemas.protocol.RejectReason;
 

@@ -1,11 +1,11 @@
 package io.berth.bench;
 
-import io.berth.placement.OperatorRequests.DrainWorker;
-import io.berth.placement.OperatorRequests.EvacuateZone;
-import io.berth.placement.OperatorRequests.RestoreZone;
-import io.berth.placement.OperatorRequests.UndrainWorker;
-import io.berth.placement.WorkerRequests.WorkerReport;
-import io.berth.placement.WorkerRequests.WorkerReportSlot;
+import io.berth.placement.message.OperatorRequests.DrainWorker;
+import io.berth.placement.message.OperatorRequests.EvacuateZone;
+import io.berth.placement.message.OperatorRequests.RestoreZone;
+import io.berth.placement.message.OperatorRequests.UndrainWorker;
+import io.berth.placement.message.WorkerRequests.WorkerReport;
+import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
 import io.berth.schemas.protocol.SandboxState;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.berth.bench;
 
-import io.berth.placement.OperatorRequests;
-import io.berth.placement.OperatorRequests.CreateFunction;
-import io.berth.placement.OperatorRequests.DeleteFunction;
-import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.PlacementCommands;
+import io.berth.placement.message.OperatorRequests;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.OperatorRequests.DeleteFunction;
+import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 

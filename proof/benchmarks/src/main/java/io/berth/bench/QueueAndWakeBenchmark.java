@@ -1,6 +1,6 @@
 package io.berth.bench;
 
-import io.berth.placement.OperatorRequests.CreateFunction;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
 import org.openjdk.jmh.annotations.Benchmark;
 
 /**

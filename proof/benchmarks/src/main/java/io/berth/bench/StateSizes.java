@@ -1,7 +1,7 @@
 package io.berth.bench;
 
-import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import java.lang.management.ManagementFactory;

@@ -2,12 +2,12 @@ package io.berth.fuzz;
 
 import io.berth.cluster.IngressAdapter;
 import io.berth.cluster.NodeUnderTest;
-import io.berth.placement.LoadVisitor;
-import io.berth.placement.OperatorRequests.InitialiseCell;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.state.CellSettings;
+import io.berth.placement.view.LoadVisitor;
 import io.berth.wire.KeyFile;
 import io.berth.wire.StructureCheck;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package io.berth.explore;
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
-import io.berth.placement.OperatorRequests.CreateFunction;
-import io.berth.placement.OperatorRequests.InitialiseCell;
-import io.berth.placement.OperatorRequests.SetPerSandbox;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.OperatorRequests.InitialiseCell;
+import io.berth.placement.message.OperatorRequests.SetPerSandbox;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.SandboxRun;
 import io.berth.simulation.SimulatedCall;

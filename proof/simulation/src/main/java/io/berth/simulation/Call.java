@@ -1,8 +1,8 @@
 package io.berth.simulation;
 
-import io.berth.placement.EgressMessage;
-import io.berth.placement.IngressMessage;
-import io.berth.placement.LoadReport;
+import io.berth.placement.message.EgressMessage;
+import io.berth.placement.message.IngressMessage;
+import io.berth.placement.message.LoadReport;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;

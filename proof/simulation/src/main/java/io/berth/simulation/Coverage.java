@@ -1,6 +1,6 @@
 package io.berth.simulation;
 
-import io.berth.placement.OperatorRequests;
+import io.berth.placement.message.OperatorRequests;
 import io.berth.simulation.view.StateView;
 import io.berth.wire.BookingMark;
 import java.util.EnumMap;

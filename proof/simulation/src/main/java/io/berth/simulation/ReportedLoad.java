@@ -1,6 +1,6 @@
 package io.berth.simulation;
 
-import io.berth.placement.LoadReport;
+import io.berth.placement.message.LoadReport;
 import java.util.ArrayList;
 import java.util.List;
 

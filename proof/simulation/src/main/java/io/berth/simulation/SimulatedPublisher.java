@@ -6,9 +6,9 @@ import static io.berth.schemas.protocol.FunctionAction.PUBLISH;
 import static io.berth.schemas.protocol.FunctionAction.ROLL_BACK;
 import static io.berth.schemas.protocol.FunctionAction.SET_ALIAS;
 
-import io.berth.placement.VersionMessages.ChangeFunction;
-import io.berth.placement.VersionMessages.Guard;
-import io.berth.placement.VersionMessages.ListVersions;
+import io.berth.placement.message.VersionMessages.ChangeFunction;
+import io.berth.placement.message.VersionMessages.Guard;
+import io.berth.placement.message.VersionMessages.ListVersions;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;

@@ -1,7 +1,7 @@
 package io.berth.explore;
 
 import io.berth.placement.PlacementCommands;
-import io.berth.placement.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RefuseReason;

@@ -1,8 +1,8 @@
 package io.berth.simulation;
 
-import io.berth.placement.OperatorRequests.RestoreZone;
-import io.berth.placement.OperatorRequests.UndrainWorker;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.OperatorRequests.RestoreZone;
+import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import java.util.List;

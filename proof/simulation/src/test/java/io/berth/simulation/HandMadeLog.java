@@ -2,14 +2,14 @@ package io.berth.simulation;
 
 import static io.berth.simulation.VirtualTime.SECOND;
 
-import io.berth.placement.OperatorMessages.AdminResult;
-import io.berth.placement.OperatorRequests.CreateFunction;
-import io.berth.placement.OperatorRequests.InitialiseCell;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.PlacementOutput;
-import io.berth.placement.WorkerMessages.WorkerWelcome;
-import io.berth.placement.WorkerRequests.WorkerHello;
+import io.berth.placement.message.OperatorMessages.AdminResult;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.OperatorRequests.InitialiseCell;
+import io.berth.placement.message.WorkerMessages.WorkerWelcome;
+import io.berth.placement.message.WorkerRequests.WorkerHello;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;

@@ -5,12 +5,12 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.client.protocol.Placement;
-import io.berth.placement.ClientRequests.Invoke;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.VersionMessages.ChangeFunction;
-import io.berth.placement.VersionMessages.Guard;
-import io.berth.placement.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.VersionMessages.ChangeFunction;
+import io.berth.placement.message.VersionMessages.Guard;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;

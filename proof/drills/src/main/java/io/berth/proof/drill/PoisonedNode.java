@@ -1,10 +1,10 @@
 package io.berth.proof.drill;
 
 import io.berth.node.NodeLauncher;
-import io.berth.placement.ClientMessages.Placed;
 import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.message.ClientMessages.Placed;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 

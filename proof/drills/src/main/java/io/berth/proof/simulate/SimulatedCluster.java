@@ -3,11 +3,11 @@ package io.berth.proof.simulate;
 import static io.berth.proof.simulate.DaySettings.DAY_NS;
 import static io.berth.proof.simulate.SimulatedBalancer.OPERATOR;
 
-import io.berth.placement.OperatorRequests.CreateFunction;
-import io.berth.placement.OperatorRequests.InitialiseCell;
-import io.berth.placement.OperatorRequests.SetBookings;
-import io.berth.placement.OperatorRequests.SetPolicy;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.OperatorRequests.InitialiseCell;
+import io.berth.placement.message.OperatorRequests.SetBookings;
+import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.state.CellSettings;
 import io.berth.proof.trace.Trace;
 import io.berth.proof.trace.TraceFunction;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorMessages;
-import io.berth.placement.OperatorRequests.QueryStatus;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.message.OperatorMessages;
+import io.berth.placement.message.OperatorRequests.QueryStatus;
 import io.berth.proof.trace.AzureTraceReader;
 import io.berth.proof.trace.Trace;
 import io.berth.schemas.protocol.KeepAlivePolicy;

@@ -1,10 +1,10 @@
 package io.berth.simulation.check;
 
-import io.berth.placement.OperatorPages.FunctionDescription;
-import io.berth.placement.OperatorPages.InvocationDescription;
-import io.berth.placement.OperatorPages.TenantDescription;
-import io.berth.placement.OperatorPages.WorkerDescription;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.OperatorPages.FunctionDescription;
+import io.berth.placement.message.OperatorPages.InvocationDescription;
+import io.berth.placement.message.OperatorPages.TenantDescription;
+import io.berth.placement.message.OperatorPages.WorkerDescription;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.Call;

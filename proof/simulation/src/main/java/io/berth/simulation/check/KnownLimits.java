@@ -1,7 +1,7 @@
 package io.berth.simulation.check;
 
-import io.berth.placement.OperatorPages.FunctionDescription;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.OperatorPages.FunctionDescription;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.simulation.Call;

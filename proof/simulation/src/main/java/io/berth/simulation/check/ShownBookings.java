@@ -2,9 +2,9 @@ package io.berth.simulation.check;
 
 import static io.berth.simulation.check.DescriptionChecker.check;
 
-import io.berth.placement.OperatorPages.HeldCallsDescription;
-import io.berth.placement.OperatorPages.InvocationDescription;
-import io.berth.placement.Preface;
+import io.berth.placement.message.OperatorPages.HeldCallsDescription;
+import io.berth.placement.message.OperatorPages.InvocationDescription;
+import io.berth.placement.message.Preface;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.simulation.Call;
 import io.berth.simulation.Step;

@@ -1,7 +1,7 @@
 package io.berth.simulation.view;
 
-import io.berth.placement.LoadVisitor;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.view.LoadVisitor;
 import java.util.Map;
 import java.util.TreeMap;
 

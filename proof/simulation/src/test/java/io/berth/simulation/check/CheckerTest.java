@@ -4,11 +4,11 @@ import static io.berth.simulation.VirtualTime.SECOND;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.ClientMessages.Rejected;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementOutput;
-import io.berth.placement.WorkerMessages.StopSandbox;
-import io.berth.placement.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.ClientMessages.Rejected;
+import io.berth.placement.message.WorkerMessages.StopSandbox;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.OperatorMessages.AdminResult;
-import io.berth.placement.OperatorRequests.CreateFunction;
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.WorkerMessages.StopSandbox;
+import io.berth.placement.message.OperatorMessages.AdminResult;
+import io.berth.placement.message.OperatorRequests.CreateFunction;
+import io.berth.placement.message.WorkerMessages.StopSandbox;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.WorkerMessages.WorkerAck;
-import io.berth.placement.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.WorkerMessages.WorkerAck;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerEventKind;

@@ -1,7 +1,7 @@
 package io.berth.simulation.twin;
 
-import io.berth.placement.IngressMessage;
 import io.berth.placement.PlacementCommands;
+import io.berth.placement.message.IngressMessage;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.KeepAlivePolicy;

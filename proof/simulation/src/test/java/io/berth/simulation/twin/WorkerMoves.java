@@ -2,12 +2,12 @@ package io.berth.simulation.twin;
 
 import static io.berth.simulation.Messages.message;
 
-import io.berth.placement.LoadReport;
-import io.berth.placement.WorkerRequests.BookingUse;
-import io.berth.placement.WorkerRequests.WorkerEvents;
-import io.berth.placement.WorkerRequests.WorkerGoodbye;
-import io.berth.placement.WorkerRequests.WorkerHello;
-import io.berth.placement.WorkerRequests.WorkerPulse;
+import io.berth.placement.message.LoadReport;
+import io.berth.placement.message.WorkerRequests.BookingUse;
+import io.berth.placement.message.WorkerRequests.WorkerEvents;
+import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
+import io.berth.placement.message.WorkerRequests.WorkerHello;
+import io.berth.placement.message.WorkerRequests.WorkerPulse;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerEventKind;

@@ -1,0 +1,202 @@
+package io.berth.placement.message;
+
+import static io.berth.placement.state.RecordTable.NONE;
+
+import io.berth.placement.LogEntries;
+import io.berth.placement.state.StateDigest;
+import io.berth.schemas.protocol.InvokeDecoder;
+import java.util.List;
+
+/** What clients say to the state machine. */
+public final class ClientRequests {
+    private ClientRequests() {}
+
+    /** Asks for one run of a function. */
+    public static final class Invoke implements IngressMessage {
+        public long sessionId;
+        public long clientId;
+        public int requestSlot;
+        public long sequence;
+        public long functionId;
+        public long deadlineNs;
+        public long payloadLength;
+
+        /** See {@link io.berth.wire.InvokeFlags}. */
+        public int flags;
+
+        /** Class 0 (first) to 2. */
+        public int priority;
+
+        /** Where it runs by preference; 255: anywhere. */
+        public int zone;
+
+        /** Takes over what a session has sent. */
+        public void read(final long fromSession, final InvokeDecoder message) {
+            sessionId = fromSession;
+            clientId = message.clientId();
+            requestSlot = message.requestSlot();
+            sequence = message.sequence();
+            functionId = message.functionId();
+            deadlineNs = message.deadlineNs();
+            payloadLength = message.payloadLength();
+            flags = message.flags().getRaw() & 0xFFFF;
+            priority = message.priority();
+            zone = message.zone();
+        }
+
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(17, timestampNs);
+            digest.add(sessionId).add(clientId).add(requestSlot).add(sequence).add(functionId);
+            digest.add(deadlineNs).add(payloadLength).add(flags).add(priority).add(zone);
+            final int client = log.core.clientSessions.current(sessionId, clientId);
+            if (client != NONE) {
+                log.core.requests.invoke(client, this);
+            }
+        }
+    }
+
+    /**
+     * A client registers, or comes back.
+     *
+     * @param principalHash hash of the encoded principal of the session, 0 where there is none.
+     * @param clientId 0: it has none yet.
+     */
+    public record ClientHello(
+            long sessionId,
+            long principalHash,
+            long nonceHigh,
+            long nonceLow,
+            long clientId,
+            long secretHigh,
+            long secretLow,
+            long highestTokenSeen,
+            long cellEpochSeen,
+            int slotsWanted)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(14, timestampNs);
+            digest.add(sessionId).add(principalHash).add(nonceHigh).add(nonceLow).add(clientId);
+            digest.add(secretHigh).add(secretLow).add(highestTokenSeen).add(cellEpochSeen);
+            digest.add(slotsWanted);
+            if (log.core.hellos.refuses(
+                    sessionId, nonceHigh, nonceLow, cellEpochSeen, highestTokenSeen, false)) {
+                return;
+            }
+            if (clientId == 0) {
+                log.core.clientSessions.helloNew(
+                        sessionId, principalHash, nonceHigh, nonceLow, slotsWanted);
+            } else {
+                log.core.clientSessions.helloAgain(
+                        sessionId,
+                        principalHash,
+                        nonceHigh,
+                        nonceLow,
+                        clientId,
+                        secretHigh,
+                        secretLow);
+            }
+        }
+    }
+
+    /** The client has no more to ask. */
+    public record ClientGoodbye(long sessionId, long clientId) implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(15, timestampNs).add(sessionId).add(clientId);
+            final int client = log.core.clientSessions.current(sessionId, clientId);
+            if (client != NONE) {
+                log.core.clientSessions.goodbye(client);
+            }
+        }
+    }
+
+    /** The clients of these sessions have lost their rights: each ends as by its goodbye. */
+    public record Expel(List<Long> sessionIds) implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(80, timestampNs);
+            for (int i = 0; i < sessionIds.size(); i++) {
+                final long sessionId = sessionIds.get(i);
+                digest.add(sessionId);
+                log.core.clientSessions.expel(sessionId);
+            }
+        }
+    }
+
+    /** Asks for the id of a function. */
+    public record ResolveFunction(long sessionId, long correlationId, String tenant, String name)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(16, timestampNs).add(sessionId).add(correlationId).add(tenant).add(name);
+            if (log.core.epochs.isClosed()) {
+                // The id would be worth nothing: it is asked for again.
+                log.core.state.countIgnored();
+            } else {
+                log.core.operators.resolveFunction(sessionId, correlationId, tenant, name);
+            }
+        }
+    }
+
+    /** The client does not want the request any more. */
+    public record Cancel(long sessionId, long clientId, int requestSlot, long sequence)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(18, timestampNs).add(sessionId).add(clientId).add(requestSlot).add(sequence);
+            final int client = log.core.clientSessions.current(sessionId, clientId);
+            if (client != NONE) {
+                log.core.requests.cancel(client, requestSlot, sequence);
+            }
+        }
+    }
+
+    /** The client does not use a placement: the request is placed anew. */
+    public record Release(long sessionId, long clientId, int requestSlot, long sequence, long token)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(19, timestampNs);
+            digest.add(sessionId).add(clientId).add(requestSlot).add(sequence).add(token);
+            final int client = log.core.clientSessions.current(sessionId, clientId);
+            if (client != NONE) {
+                log.core.requests.release(client, requestSlot, sequence, token);
+            }
+        }
+    }
+
+    /** The client has a new session, and asks how its open requests stand. */
+    public record ClientResync(long sessionId, long clientId, List<ClientResyncRequest> requests)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(20, timestampNs).add(sessionId).add(clientId);
+            final int client = log.core.clientSessions.current(sessionId, clientId);
+            for (int i = 0; i < requests.size(); i++) {
+                final ClientResyncRequest request = requests.get(i);
+                digest.add(21).add(request.requestSlot).add(request.sequence);
+                if (client != NONE) {
+                    log.core.requests.resync(client, request.requestSlot, request.sequence);
+                }
+            }
+            digest.add(22);
+        }
+    }
+
+    /** One open request of a {@link ClientResync}. */
+    public record ClientResyncRequest(int requestSlot, long sequence) {}
+
+    /** So many calls wait in the client for one of its bookings. */
+    public record HeldCalls(long sessionId, long clientId, int calls) implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(68, timestampNs).add(sessionId).add(clientId).add(calls);
+            final int client = log.core.clientSessions.current(sessionId, clientId);
+            if (client != NONE) {
+                log.core.bookingQueries.held(client, calls);
+            }
+        }
+    }
+}

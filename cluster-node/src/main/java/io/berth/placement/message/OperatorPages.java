@@ -1,0 +1,493 @@
+package io.berth.placement.message;
+
+import io.berth.placement.Operators;
+import io.berth.placement.PlacementCommands;
+import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.OperatorMessages.OperatorMessage;
+import io.berth.placement.state.StateDigest;
+import io.berth.schemas.protocol.FunctionPageEncoder;
+import io.berth.schemas.protocol.HeldCallsPageEncoder;
+import io.berth.schemas.protocol.InvocationPageEncoder;
+import io.berth.schemas.protocol.InvocationState;
+import io.berth.schemas.protocol.PlacementKind;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.schemas.protocol.TenantPageEncoder;
+import io.berth.schemas.protocol.WorkerPageEncoder;
+import io.berth.schemas.protocol.WorkerState;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.MutableDirectBuffer;
+
+/** Lists for operators, a page a message, each page an object of its own. */
+public final class OperatorPages {
+    private OperatorPages() {}
+
+    /**
+     * Part of a list, short enough for a message.
+     *
+     * @param <T> what is listed.
+     */
+    public abstract static class Page<T> extends OperatorMessage {
+        /** NONE, or why there is nothing to list. */
+        public RejectReason reason = RejectReason.NONE;
+
+        public List<T> items = new ArrayList<>();
+
+        /** Where the next page begins. */
+        public long nextCursor = Operators.NO_MORE;
+
+        Page(final int kind) {
+            super(kind);
+        }
+    }
+
+    /** One function with its counts. */
+    public record FunctionDescription(
+            long functionId,
+            PlacementCommands.FunctionSettings settings,
+            int version,
+            int inFlight,
+            int queued,
+            int idle,
+            int busy,
+            int starting,
+            int provisionedAllocated,
+            int provisionedAvailable,
+            long spillOvers,
+            int scaleUpTokens) {
+        void digest(final StateDigest digest) {
+            digest.add(functionId).add(version).add(inFlight);
+            digest.add(queued).add(idle).add(busy).add(starting);
+            digest.add(settings.tenant())
+                    .add(settings.name())
+                    .add(settings.kind().value())
+                    .add(settings.code());
+            digest.add(settings.timeoutNs())
+                    .add(settings.keepAliveNs())
+                    .add(settings.expectedStartUpNs());
+            digest.add(settings.memoryMb())
+                    .add(settings.reservedConcurrency())
+                    .add(settings.maxQueued());
+            digest.add(settings.provisionedConcurrency())
+                    .add(settings.scaleUpSize())
+                    .add(settings.labels());
+            digest.add(provisionedAllocated).add(provisionedAvailable);
+            digest.add(spillOvers).add(scaleUpTokens);
+        }
+    }
+
+    /** Functions; the digest has each of them as an output of its own. */
+    public static final class FunctionPage extends Page<FunctionDescription> {
+
+        /** Null below feature level 2. */
+        public Preface.OfFunctions preface;
+
+        private SandboxKind processShownAs = SandboxKind.PROCESS;
+
+        public FunctionPage() {
+            super(22);
+        }
+
+        /** Its reader knows no processes: they are shown as handlers. */
+        public void forReleasedPeer() {
+            processShownAs = SandboxKind.HANDLER;
+        }
+
+        @Override
+        public Preface preface() {
+            return preface;
+        }
+
+        @Override
+        void digest(final StateDigest digest) {
+            super.digest(digest);
+            digest.add(reason.value());
+            for (final FunctionDescription function : items) {
+                digest.add(FIRST_KIND + 23);
+                function.digest(digest);
+            }
+            digest.add(FIRST_KIND + 24).add(nextCursor);
+        }
+
+        @Override
+        int write(final MutableDirectBuffer buffer) {
+            final FunctionPageEncoder page =
+                    new FunctionPageEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .correlationId(correlationId)
+                            .nextCursor(nextCursor)
+                            .reason(reason);
+            final FunctionPageEncoder.FunctionsEncoder to = page.functionsCount(items.size());
+            for (final FunctionDescription function : items) {
+                final FunctionSettings settings = function.settings();
+                to.next()
+                        .functionId(function.functionId())
+                        .timeoutNs(settings.timeoutNs())
+                        .keepAliveNs(settings.keepAliveNs())
+                        .expectedStartUpNs(settings.expectedStartUpNs())
+                        .memoryMb(Integer.toUnsignedLong(settings.memoryMb()))
+                        .reservedConcurrency(settings.reservedConcurrency())
+                        .maxQueued(Integer.toUnsignedLong(settings.maxQueued()))
+                        .kind(
+                                settings.kind() == SandboxKind.PROCESS
+                                        ? processShownAs
+                                        : settings.kind())
+                        .version(Integer.toUnsignedLong(function.version()))
+                        .inFlight(function.inFlight())
+                        .queued(function.queued())
+                        .idle(function.idle())
+                        .busy(function.busy())
+                        .starting(function.starting())
+                        .spillOvers(function.spillOvers())
+                        .provisionedConcurrency(settings.provisionedConcurrency())
+                        .provisionedAllocated(function.provisionedAllocated())
+                        .provisionedAvailable(function.provisionedAvailable())
+                        .scaleUpSize(settings.scaleUpSize())
+                        .scaleUpTokens(function.scaleUpTokens())
+                        .tenant(settings.tenant())
+                        .name(settings.name())
+                        .code(settings.code())
+                        .labels(settings.labels());
+            }
+            return page.encodedLength();
+        }
+    }
+
+    /** One worker with its counts. */
+    public record WorkerDescription(
+            long workerId,
+            long incarnation,
+            long registrationEpoch,
+            long lastHeardAgeNs,
+            int memoryMb,
+            int usedMb,
+            int sandboxes,
+            int busy,
+            int zone,
+            WorkerState state,
+            String name,
+            String endpoint,
+            String labels,
+            int starting,
+            int startFailures,
+            boolean suspect,
+            boolean drained,
+            long drainRemainingNs,
+            WorkerCpu cpu) {
+        void digest(final StateDigest digest) {
+            digest.add(workerId).add(incarnation).add(registrationEpoch);
+            digest.add(lastHeardAgeNs).add(memoryMb).add(usedMb);
+            digest.add(sandboxes).add(busy).add(zone).add(state.value());
+            digest.add(name).add(endpoint).add(labels);
+            digest.add(starting).add(startFailures).add(suspect);
+            digest.add(drained).add(drainRemainingNs);
+        }
+    }
+
+    /** Workers; the digest has each of them as an output of its own. Its reason is always NONE. */
+    public static final class WorkerPage extends Page<WorkerDescription> {
+        public WorkerPage() {
+            super(25);
+        }
+
+        @Override
+        void digest(final StateDigest digest) {
+            super.digest(digest);
+            for (final WorkerDescription worker : items) {
+                digest.add(FIRST_KIND + 26);
+                worker.digest(digest);
+                if (level >= 3) {
+                    worker.cpu().digest(digest);
+                }
+            }
+            digest.add(FIRST_KIND + 27).add(nextCursor);
+        }
+
+        @Override
+        int write(final MutableDirectBuffer buffer) {
+            final WorkerPageEncoder page =
+                    new WorkerPageEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .correlationId(correlationId)
+                            .nextCursor(nextCursor);
+            final WorkerPageEncoder.WorkersEncoder to = page.workersCount(items.size());
+            for (final WorkerDescription worker : items) {
+                to.next()
+                        .workerId(worker.workerId())
+                        .incarnation(worker.incarnation())
+                        .registrationEpoch(worker.registrationEpoch())
+                        .lastHeardAgeNs(worker.lastHeardAgeNs())
+                        .memoryMb(Integer.toUnsignedLong(worker.memoryMb()))
+                        .usedMb(Integer.toUnsignedLong(worker.usedMb()))
+                        .sandboxes(worker.sandboxes())
+                        .busy(worker.busy())
+                        .zone((short) worker.zone())
+                        .state(worker.state())
+                        .drainRemainingNs(worker.drainRemainingNs())
+                        .starting(worker.starting())
+                        .startFailures(worker.startFailures())
+                        .suspect(bool(worker.suspect()))
+                        .drained(bool(worker.drained()))
+                        .cores(worker.cpu().cores())
+                        .availableCpu(worker.cpu().available())
+                        .idleCpu(worker.cpu().idle())
+                        .cpuDemand(worker.cpu().demand())
+                        .speed(worker.cpu().speed())
+                        .faulty(bool(worker.cpu().isFaulty()))
+                        .name(worker.name())
+                        .endpoint(worker.endpoint())
+                        .labels(worker.labels());
+            }
+            return page.encodedLength();
+        }
+    }
+
+    /** The CPUs of a worker, in millicores. Cores are 0 if it reports no load. */
+    public record WorkerCpu(
+            int cores, int available, int idle, int demand, int speed, boolean isFaulty) {
+        void digest(final StateDigest digest) {
+            digest.add(cores).add(available).add(idle).add(demand).add(speed).add(isFaulty);
+        }
+    }
+
+    /** One tenant with its counts. */
+    public record TenantDescription(
+            String name,
+            int concurrencyLimit,
+            int weight,
+            int maxQueued,
+            int inFlight,
+            int queued,
+            long reserved,
+            int unreservedInFlight,
+            int memoryQuotaMb,
+            int codeQuotaMb,
+            long usedMemoryMb) {
+        /** A tenant without quotas and sandboxes. */
+        public TenantDescription(
+                final String name,
+                final int concurrencyLimit,
+                final int weight,
+                final int maxQueued,
+                final int inFlight,
+                final int queued,
+                final long reserved,
+                final int unreservedInFlight) {
+            this(
+                    name,
+                    concurrencyLimit,
+                    weight,
+                    maxQueued,
+                    inFlight,
+                    queued,
+                    reserved,
+                    unreservedInFlight,
+                    0,
+                    0,
+                    0);
+        }
+
+        void digest(final StateDigest digest) {
+            digest.add(name).add(concurrencyLimit).add(weight);
+            digest.add(maxQueued).add(inFlight).add(queued);
+            digest.add(reserved).add(unreservedInFlight);
+        }
+    }
+
+    /** Tenants. */
+    public static final class TenantPage extends Page<TenantDescription> {
+        public TenantPage() {
+            super(30);
+        }
+
+        @Override
+        void digest(final StateDigest digest) {
+            super.digest(digest);
+            digest.add(reason.value());
+            for (final TenantDescription tenant : items) {
+                tenant.digest(digest);
+                if (level >= 3) {
+                    digest.add(tenant.memoryQuotaMb())
+                            .add(tenant.codeQuotaMb())
+                            .add(tenant.usedMemoryMb());
+                }
+            }
+            digest.add(nextCursor);
+        }
+
+        @Override
+        int write(final MutableDirectBuffer buffer) {
+            final TenantPageEncoder page =
+                    new TenantPageEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .correlationId(correlationId)
+                            .nextCursor(nextCursor)
+                            .reason(reason);
+            final TenantPageEncoder.TenantsEncoder to = page.tenantsCount(items.size());
+            for (final TenantDescription tenant : items) {
+                to.next()
+                        .concurrencyLimit(tenant.concurrencyLimit())
+                        .weight(tenant.weight())
+                        .maxQueued(tenant.maxQueued())
+                        .inFlight(tenant.inFlight())
+                        .queued(tenant.queued())
+                        .reserved(tenant.reserved())
+                        .unreservedInFlight(tenant.unreservedInFlight())
+                        .memoryQuotaMb(tenant.memoryQuotaMb())
+                        .codeQuotaMb(tenant.codeQuotaMb())
+                        .usedMemoryMb(tenant.usedMemoryMb())
+                        .name(tenant.name());
+            }
+            return page.encodedLength();
+        }
+    }
+
+    /**
+     * One open invocation. Durations in nanoseconds.
+     *
+     * @param clientId 0 where no answer is owed any more.
+     * @param placedNs since its placement; 0 where it is not placed.
+     * @param position how many wait before it in the queue of its function.
+     * @param cause what it waits for; NONE where it does not wait.
+     * @param worker its name; empty where it is not placed.
+     */
+    public record InvocationDescription(
+            long invocationId,
+            long functionId,
+            String tenant,
+            String function,
+            long clientId,
+            long token,
+            long sandboxId,
+            long workerId,
+            String worker,
+            long ageNs,
+            long remainingNs,
+            long placedNs,
+            int position,
+            InvocationState state,
+            RejectReason cause,
+            int priority,
+            boolean cancelling,
+            PlacementKind kind) {
+        public InvocationDescription withCause(final RejectReason other) {
+            return new InvocationDescription(
+                    invocationId,
+                    functionId,
+                    tenant,
+                    function,
+                    clientId,
+                    token,
+                    sandboxId,
+                    workerId,
+                    worker,
+                    ageNs,
+                    remainingNs,
+                    placedNs,
+                    position,
+                    state,
+                    other,
+                    priority,
+                    cancelling,
+                    kind);
+        }
+
+        void digest(final StateDigest digest) {
+            digest.add(invocationId).add(functionId).add(clientId).add(token);
+            digest.add(tenant).add(function).add(worker);
+            digest.add(sandboxId).add(workerId).add(ageNs).add(remainingNs);
+            digest.add(placedNs).add(position).add(state.value());
+            digest.add(cause.value()).add(priority).add(cancelling);
+            digest.add(kind.value());
+        }
+    }
+
+    /** Open invocations. */
+    public static final class InvocationPage extends Page<InvocationDescription> {
+
+        /** Null below feature level 2. */
+        public Preface.OfInvocations preface;
+
+        public InvocationPage() {
+            super(31);
+        }
+
+        @Override
+        public Preface preface() {
+            return preface;
+        }
+
+        @Override
+        void digest(final StateDigest digest) {
+            super.digest(digest);
+            digest.add(reason.value());
+            items.forEach(invocation -> invocation.digest(digest));
+            digest.add(nextCursor);
+        }
+
+        @Override
+        int write(final MutableDirectBuffer buffer) {
+            final InvocationPageEncoder page =
+                    new InvocationPageEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .correlationId(correlationId)
+                            .nextCursor(nextCursor)
+                            .reason(reason);
+            final InvocationPageEncoder.InvocationsEncoder to = page.invocationsCount(items.size());
+            for (final InvocationDescription one : items) {
+                to.next()
+                        .invocationId(one.invocationId())
+                        .functionId(one.functionId())
+                        .clientId(one.clientId())
+                        .token(one.token())
+                        .sandboxId(one.sandboxId())
+                        .workerId(one.workerId())
+                        .ageNs(one.ageNs())
+                        .remainingNs(one.remainingNs())
+                        .placedNs(one.placedNs())
+                        .position(one.position())
+                        .state(one.state())
+                        .cause(one.cause())
+                        .priority((short) one.priority())
+                        .cancelling(bool(one.cancelling()))
+                        .kind(one.kind())
+                        .tenant(one.tenant())
+                        .functionName(one.function())
+                        .workerName(one.worker());
+            }
+            return page.encodedLength();
+        }
+    }
+
+    /** Calls that wait in one client, as it last told. */
+    public record HeldCallsDescription(long clientId, int calls) {}
+
+    /** Clients that hold calls back. */
+    public static final class HeldCallsPage extends Page<HeldCallsDescription> {
+        public HeldCallsPage() {
+            super(38);
+        }
+
+        @Override
+        void digest(final StateDigest digest) {
+            super.digest(digest);
+            digest.add(reason.value());
+            items.forEach(one -> digest.add(one.clientId()).add(one.calls()));
+            digest.add(nextCursor);
+        }
+
+        @Override
+        int write(final MutableDirectBuffer buffer) {
+            final HeldCallsPageEncoder page =
+                    new HeldCallsPageEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .correlationId(correlationId)
+                            .nextCursor(nextCursor)
+                            .reason(reason);
+            final HeldCallsPageEncoder.ClientsEncoder to = page.clientsCount(items.size());
+            items.forEach(one -> to.next().clientId(one.clientId()).calls(one.calls()));
+            return page.encodedLength();
+        }
+    }
+}

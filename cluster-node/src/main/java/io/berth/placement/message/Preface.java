@@ -1,0 +1,122 @@
+package io.berth.placement.message;
+
+import io.berth.placement.state.StateDigest;
+import io.berth.schemas.protocol.BookingMode;
+import io.berth.schemas.protocol.CellBookingsEncoder;
+import io.berth.schemas.protocol.FunctionBookingsEncoder;
+import io.berth.schemas.protocol.InvocationBookingsEncoder;
+import io.berth.schemas.protocol.LeasePolicyEncoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.wire.RecordFields;
+import java.util.List;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * What feature level 2 adds to a released answer to an operator. It is a message of its own before
+ * that answer, without a number, for those who read it.
+ */
+public interface Preface {
+    /** Who reads an older version of the schema gets none. */
+    int SINCE_VERSION = 2;
+
+    /** Adds all fields. */
+    void digest(StateDigest digest);
+
+    /**
+     * Writes the message at the start of the buffer, but for its term. @return length of its
+     * fields.
+     */
+    int write(MutableDirectBuffer buffer, long correlationId);
+
+    /** Bookings of the cell, and the runs under them so far. */
+    record OfStatus(int held, int running, long laterRuns, long completed, long failed)
+            implements Preface {
+        @Override
+        public void digest(final StateDigest digest) {
+            digest.add(held).add(running).add(laterRuns).add(completed).add(failed);
+        }
+
+        @Override
+        public int write(final MutableDirectBuffer buffer, final long correlationId) {
+            final CellBookingsEncoder message =
+                    new CellBookingsEncoder()
+                            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                            .correlationId(correlationId);
+            return RecordFields.write(this, message).encodedLength();
+        }
+    }
+
+    /** The bookings of one function, and the slots of its sandboxes. */
+    record FunctionBookings(
+            long functionId,
+            BookingMode mode,
+            boolean allowed,
+            int held,
+            int running,
+            int perSandbox) {}
+
+    /** The bookings of each function of a page. */
+    record OfFunctions(List<FunctionBookings> functions) implements Preface {
+        @Override
+        public void digest(final StateDigest digest) {
+            for (final FunctionBookings one : functions) {
+                digest.add(one.functionId).add(one.mode.value()).add(one.allowed);
+                digest.add(one.held).add(one.running).add(one.perSandbox);
+            }
+        }
+
+        @Override
+        public int write(final MutableDirectBuffer buffer, final long correlationId) {
+            final FunctionBookingsEncoder message =
+                    new FunctionBookingsEncoder()
+                            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                            .correlationId(correlationId);
+            final FunctionBookingsEncoder.FunctionsEncoder to =
+                    message.functionsCount(functions.size());
+            functions.forEach(one -> RecordFields.write(one, to.next()));
+            return message.encodedLength();
+        }
+    }
+
+    /** One booking, as its worker last told of it; {@code lastRun} is 0 until it has. */
+    record Booking(long invocationId, long lastRun, boolean running, boolean ending) {}
+
+    /** Those invocations of a page that are bookings. */
+    record OfInvocations(List<Booking> bookings) implements Preface {
+        @Override
+        public void digest(final StateDigest digest) {
+            for (final Booking one : bookings) {
+                digest.add(one.invocationId).add(one.lastRun).add(one.running).add(one.ending);
+            }
+        }
+
+        @Override
+        public int write(final MutableDirectBuffer buffer, final long correlationId) {
+            final InvocationBookingsEncoder message =
+                    new InvocationBookingsEncoder()
+                            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                            .correlationId(correlationId);
+            final InvocationBookingsEncoder.BookingsEncoder to =
+                    message.bookingsCount(bookings.size());
+            bookings.forEach(one -> RecordFields.write(one, to.next()));
+            return message.encodedLength();
+        }
+    }
+
+    /** The lease in force, that of the settings, and the longest payload. */
+    record OfPolicy(long leaseNs, long shortestNs, int maxPayloadLength) implements Preface {
+        @Override
+        public void digest(final StateDigest digest) {
+            digest.add(leaseNs).add(shortestNs).add(maxPayloadLength);
+        }
+
+        @Override
+        public int write(final MutableDirectBuffer buffer, final long correlationId) {
+            final LeasePolicyEncoder message =
+                    new LeasePolicyEncoder()
+                            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                            .correlationId(correlationId);
+            return RecordFields.write(this, message).encodedLength();
+        }
+    }
+}

@@ -1,0 +1,367 @@
+package io.berth.placement.message;
+
+import static io.berth.placement.state.RecordTable.NONE;
+
+import io.berth.placement.LogEntries;
+import io.berth.placement.state.StateDigest;
+import io.berth.schemas.protocol.RefuseReason;
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.schemas.protocol.WorkerPulseDecoder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What workers say to the state machine. */
+public final class WorkerRequests {
+    private WorkerRequests() {}
+
+    /** The worker is there, and has applied commands so far. */
+    public static final class WorkerPulse implements IngressMessage {
+        public long sessionId;
+        public long workerId;
+        public long registrationEpoch;
+        public long lastCommandApplied;
+        public long lastEventSent;
+        public long pulseNumber;
+        private final LoadReport load = new LoadReport();
+
+        /** The load that it reports, if any. */
+        public LoadReport load() {
+            return load;
+        }
+
+        /** Takes over what a session has sent. */
+        public void read(final long fromSession, final WorkerPulseDecoder message) {
+            sessionId = fromSession;
+            workerId = message.workerId();
+            registrationEpoch = message.registrationEpoch();
+            lastCommandApplied = message.lastCommandApplied();
+            lastEventSent = message.lastEventSent();
+            pulseNumber = message.pulseNumber();
+            load.read(message);
+        }
+
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(24, timestampNs);
+            digest.add(sessionId).add(workerId).add(registrationEpoch).add(lastCommandApplied);
+            digest.add(lastEventSent).add(pulseNumber);
+            final int worker =
+                    log.core.workerSessions.current(
+                            sessionId, workerId, registrationEpoch, lastCommandApplied);
+            final boolean hasLoad = load.cores > 0 && log.core.state.level.isAtLeast(3);
+            if (hasLoad) {
+                load.addTo(digest);
+            }
+            if (worker != NONE) {
+                if (hasLoad) {
+                    log.core.loads.report(worker, load);
+                }
+                log.core.workerSessions.acknowledge(worker, pulseNumber);
+            }
+        }
+    }
+
+    /** What has become of sandboxes and runs. */
+    public static final class WorkerEvents implements IngressMessage {
+        public long sessionId;
+        public long workerId;
+        public long registrationEpoch;
+        public long lastCommandApplied;
+
+        /** Number of the first event; those after it are numbered on. */
+        public long firstEventNumber;
+
+        public long pulseNumber;
+        public List<WorkerEvent> events = new ArrayList<>();
+
+        /** The objects of the largest message so far, filled again for the next. */
+        private final List<WorkerEvent> made = new ArrayList<>();
+
+        /** Adds an event. */
+        public WorkerEvent add(
+                final long sandboxId,
+                final long token,
+                final long durationNs,
+                final int sandboxSlot,
+                final WorkerEventKind kind,
+                final RefuseReason refuseReason) {
+            if (events.size() == made.size()) {
+                made.add(new WorkerEvent());
+            }
+            final WorkerEvent event = made.get(events.size());
+            event.sandboxId = sandboxId;
+            event.token = token;
+            event.durationNs = durationNs;
+            event.sandboxSlot = sandboxSlot;
+            event.kind = kind;
+            event.refuseReason = refuseReason;
+            events.add(event);
+            return event;
+        }
+
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(25, timestampNs);
+            digest.add(sessionId).add(workerId).add(registrationEpoch).add(lastCommandApplied);
+            digest.add(firstEventNumber).add(pulseNumber);
+            final int worker =
+                    log.core.workerSessions.current(
+                            sessionId, workerId, registrationEpoch, lastCommandApplied);
+            for (int i = 0; i < events.size(); i++) {
+                final WorkerEvent event = events.get(i);
+                event.addTo(digest);
+                if (worker != NONE) {
+                    log.core.workerEvents.apply(worker, firstEventNumber + i, event);
+                }
+            }
+            digest.add(27);
+            if (worker != NONE) {
+                log.core.workerEvents.applied();
+                log.core.workerSessions.acknowledge(worker, pulseNumber);
+            }
+        }
+    }
+
+    /** One of {@link WorkerEvents}. */
+    public static final class WorkerEvent {
+        public long sandboxId;
+        public long token;
+        public long durationNs;
+        public int sandboxSlot;
+        public WorkerEventKind kind;
+        public RefuseReason refuseReason;
+
+        private void addTo(final StateDigest digest) {
+            digest.add(26).add(sandboxId).add(token).add(durationNs).add(sandboxSlot);
+            digest.add(kind == null ? -1 : kind.value());
+            digest.add(refuseReason == null ? -1 : refuseReason.value());
+        }
+    }
+
+    /** What ran under bookings. Also one without any says that the worker takes bookings. */
+    public static final class BookingUse implements IngressMessage {
+        public long sessionId;
+        public long workerId;
+        public long registrationEpoch;
+
+        /** Runs of this incarnation that began under a booking after its first. */
+        public long laterRuns;
+
+        /** Runs of this incarnation under bookings that ended COMPLETED. */
+        public long completed;
+
+        /** Those that ended otherwise. */
+        public long failed;
+
+        public List<BookingRuns> bookings = new ArrayList<>();
+
+        /** The objects of the largest message so far, filled again for the next. */
+        private final List<BookingRuns> made = new ArrayList<>();
+
+        /** Adds a booking. */
+        public BookingRuns add(
+                final long sandboxId,
+                final long token,
+                final long busyNs,
+                final long runs,
+                final long lastRun) {
+            if (bookings.size() == made.size()) {
+                made.add(new BookingRuns());
+            }
+            final BookingRuns booking = made.get(bookings.size());
+            booking.sandboxId = sandboxId;
+            booking.token = token;
+            booking.busyNs = busyNs;
+            booking.runs = runs;
+            booking.lastRun = lastRun;
+            booking.running = false;
+            bookings.add(booking);
+            return booking;
+        }
+
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(63, timestampNs);
+            digest.add(sessionId).add(workerId).add(registrationEpoch);
+            digest.add(laterRuns).add(completed).add(failed);
+            final int worker =
+                    log.core.workerSessions.current(sessionId, workerId, registrationEpoch, 0);
+            if (worker != NONE) {
+                log.core.bookings.areTaken(worker);
+                log.core.bookings.count(worker, this);
+                log.core.rebalancer.useBegins();
+            }
+            for (int i = 0; i < bookings.size(); i++) {
+                final BookingRuns booking = bookings.get(i);
+                booking.addTo(digest);
+                if (worker != NONE) {
+                    log.core.bookings.used(worker, booking);
+                }
+            }
+            digest.add(65);
+        }
+    }
+
+    /** One booking of a {@link BookingUse}. */
+    public static final class BookingRuns {
+        public long sandboxId;
+        public long token;
+
+        /** Run time of the runs that ended. */
+        public long busyNs;
+
+        /** Runs that ended since the message before. */
+        public long runs;
+
+        /** Last run number that began. */
+        public long lastRun;
+
+        /** Whether runs took at least half of its last second. */
+        public boolean running;
+
+        private void addTo(final StateDigest digest) {
+            digest.add(64).add(sandboxId).add(token).add(busyNs).add(runs).add(lastRun);
+            digest.add(running);
+        }
+    }
+
+    /** A worker registers, or comes back. */
+    public record WorkerHello(
+            long sessionId,
+            long nonceHigh,
+            long nonceLow,
+            long incarnation,
+            long highestTokenSeen,
+            long lastCommandApplied,
+            long lastEventSent,
+            long cellEpochSeen,
+            int memoryMb,
+            int maxSandboxes,
+            int zone,
+            String name,
+            String endpoint,
+            String labels)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(23, timestampNs);
+            digest.add(sessionId).add(nonceHigh).add(nonceLow).add(incarnation);
+            digest.add(highestTokenSeen).add(lastCommandApplied).add(lastEventSent);
+            digest.add(cellEpochSeen).add(memoryMb).add(maxSandboxes).add(zone).add(name);
+            digest.add(endpoint).add(labels);
+            if (!log.core.hellos.refuses(
+                    sessionId, nonceHigh, nonceLow, cellEpochSeen, highestTokenSeen, true)) {
+                log.core.workerSessions.hello(this);
+            }
+        }
+    }
+
+    /** The worker misses commands. */
+    public record WorkerResync(
+            long sessionId,
+            long workerId,
+            long registrationEpoch,
+            long lastCommandApplied,
+            long lastEventSent,
+            long pulseNumber)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(28, timestampNs);
+            digest.add(sessionId).add(workerId).add(registrationEpoch).add(lastCommandApplied);
+            digest.add(lastEventSent).add(pulseNumber);
+            final int worker =
+                    log.core.workerSessions.current(
+                            sessionId, workerId, registrationEpoch, lastCommandApplied);
+            if (worker != NONE) {
+                log.core.workerSessions.acknowledge(worker, pulseNumber);
+                log.core.commands.resendFromFirst(worker);
+            }
+        }
+    }
+
+    /**
+     * What the worker holds, or a part of that.
+     *
+     * @param chunk number of the part, from 0.
+     * @param last whether no part comes after it.
+     */
+    public record WorkerReport(
+            long sessionId,
+            long workerId,
+            long registrationEpoch,
+            long reportId,
+            long lastCommandApplied,
+            long lastEventSent,
+            int chunk,
+            boolean last,
+            List<WorkerReportSlot> slots)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(29, timestampNs);
+            digest.add(sessionId).add(workerId).add(registrationEpoch).add(reportId);
+            digest.add(lastCommandApplied).add(lastEventSent).add(chunk).add(last);
+            final int worker =
+                    log.core.workerSessions.current(
+                            sessionId, workerId, registrationEpoch, lastCommandApplied);
+            final boolean isNext = worker != NONE && log.core.workerReports.isNext(worker, this);
+            for (int i = 0; i < slots.size(); i++) {
+                final WorkerReportSlot slot = slots.get(i);
+                slot.addTo(digest);
+                if (isNext) {
+                    log.core.workerReports.keep(worker, slot);
+                }
+            }
+            digest.add(31);
+            if (isNext && last) {
+                log.core.workerReports.end(worker);
+            }
+        }
+    }
+
+    /** One slot of a sandbox in a {@link WorkerReport}; a token is 0 where there is none. */
+    public record WorkerReportSlot(
+            long sandboxId,
+            long lastToken,
+            long runningToken,
+            int sandboxSlot,
+            SandboxState state) {
+        private void addTo(final StateDigest digest) {
+            digest.add(30).add(sandboxId).add(lastToken).add(runningToken).add(sandboxSlot);
+            digest.add(state == null ? -1 : state.value());
+        }
+    }
+
+    /** The worker ends. */
+    public record WorkerGoodbye(long sessionId, long workerId, long registrationEpoch)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(32, timestampNs).add(sessionId).add(workerId).add(registrationEpoch);
+            final int worker =
+                    log.core.workerSessions.current(sessionId, workerId, registrationEpoch, 0);
+            if (worker != NONE) {
+                log.core.workerSessions.goodbye(worker);
+            }
+        }
+    }
+
+    /**
+     * Why a sandbox did not start on the worker of this session.
+     *
+     * @param isFinal whether it can't mend itself, as code that is not there.
+     */
+    public record StartProblem(
+            long sessionId, long functionId, int functionVersion, boolean isFinal, String text)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            final StateDigest digest = log.begin(55, timestampNs);
+            digest.add(sessionId).add(functionId).add(functionVersion).add(isFinal ? 1 : 0);
+            digest.add(text);
+            log.core.startFailures.told(sessionId, functionId, functionVersion, isFinal, text);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.berth.placement.view;
+
+import io.berth.schemas.protocol.InvocationState;
+import io.berth.schemas.protocol.PlacementKind;
+import io.berth.schemas.protocol.RejectReason;
+
+/** What became of all calls while this node led: the sum over the nodes counts each call once. */
+final class CallTotals {
+    /** A histogram with the buckets of {@link CellOverview.Latency}. */
+    static final class Durations {
+        private final long[] counts = new long[CellOverview.Latency.BUCKETS];
+        private long sumUs;
+
+        /** So many that took so long together; each counts as their mean. */
+        void add(final long count, final long sumNs) {
+            counts[bucketOf(sumNs / count)] += count;
+            sumUs += sumNs / 1_000;
+        }
+
+        static int bucketOf(final long ns) {
+            int bucket = 0;
+            while (ns > CellOverview.Latency.boundNs(bucket)) {
+                bucket++;
+            }
+            return bucket;
+        }
+
+        CellOverview.Latency copy() {
+            return new CellOverview.Latency(counts.clone(), sumUs);
+        }
+    }
+
+    // By the ordinals of their enums.
+    final long[] placements = new long[PlacementKind.values().length];
+    final long[] ends = new long[InvocationState.values().length];
+    final long[] refusals = new long[RejectReason.values().length];
+    long booked;
+    final Durations waits = new Durations();
+    final Durations runs = new Durations();
+    final Durations starts = new Durations();
+}

@@ -1,0 +1,137 @@
+package io.berth.placement.view;
+
+import io.berth.schemas.protocol.WorkerState;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A cell at one moment, for metrics and {@code berth top}. Its size does not depend on that of the
+ * cell. What is counted is what happened while this node led, since its start.
+ *
+ * @param placements by kind; {@code booked} are the runs of bookings after their first.
+ * @param ends by how calls ended.
+ * @param refusals by reason.
+ * @param waits from the arrival of a call to its placement.
+ * @param runs of functions.
+ * @param starts of sandboxes.
+ * @param functions those in use, at most 256.
+ * @param tenants those of these functions.
+ * @param workers at most 256; those with a fault come first.
+ * @param load of all active workers.
+ */
+public record CellOverview(
+        long clusterTimeNs,
+        int queued,
+        int inFlight,
+        int functionCount,
+        int clients,
+        long usedMb,
+        long totalMb,
+        Map<String, Long> workerStates,
+        Map<String, Long> sandboxStates,
+        Map<String, Long> placements,
+        Map<String, Long> ends,
+        Map<String, Long> refusals,
+        Latency waits,
+        Latency runs,
+        Latency starts,
+        List<FunctionUse> functions,
+        List<TenantUse> tenants,
+        List<WorkerUse> workers,
+        FleetLoad load) {
+
+    /** A histogram: each duration is in the first bucket whose bound it does not exceed. */
+    public record Latency(long[] counts, long sumUs) {
+        private static final long[] BOUNDS_US = {
+            100,
+            250,
+            500,
+            1_000,
+            2_500,
+            5_000,
+            10_000,
+            25_000,
+            50_000,
+            100_000,
+            250_000,
+            500_000,
+            1_000_000,
+            2_500_000,
+            5_000_000,
+            10_000_000,
+            30_000_000,
+            60_000_000,
+            300_000_000
+        };
+
+        public static final int BUCKETS = BOUNDS_US.length + 1;
+
+        /** {@link Long#MAX_VALUE} for the last. */
+        public static long boundNs(final int bucket) {
+            return bucket < BOUNDS_US.length ? BOUNDS_US[bucket] * 1_000 : Long.MAX_VALUE;
+        }
+    }
+
+    /**
+     * A function in use.
+     *
+     * @param reserved its own limit, -1: it has none.
+     * @param perSandbox calls that a sandbox takes at once.
+     * @param failedStarts in a row.
+     * @param runNs of all its {@code runs} together.
+     */
+    public record FunctionUse(
+            String tenant,
+            String name,
+            int inFlight,
+            long reserved,
+            int queued,
+            int sandboxes,
+            int perSandbox,
+            int failedStarts,
+            long runs,
+            long runNs,
+            long cold,
+            long refused,
+            int queuedForCpu,
+            int queuedForStartSlot) {}
+
+    /** A tenant and its concurrency limit. */
+    public record TenantUse(String name, int inFlight, int limit, int queued) {}
+
+    /**
+     * A worker and its sandboxes.
+     *
+     * @param suspect avoided, as starts failed there.
+     */
+    public record WorkerUse(
+            String name,
+            WorkerState state,
+            boolean suspect,
+            int zone,
+            int sandboxes,
+            int busy,
+            int starting,
+            int usedMb,
+            int memoryMb,
+            CpuFigures cpu) {}
+
+    /**
+     * The CPUs of the active workers that report their load, in millicores, and the calls that wait
+     * for them. Faulty workers count only in {@code faulty}.
+     *
+     * @param saturated workers whose demand exceeds their available CPU.
+     */
+    public record FleetLoad(
+            long cores,
+            long available,
+            long demand,
+            int saturated,
+            int slow,
+            int faulty,
+            int queuedForCpu,
+            int queuedForStartSlot) {
+        /** Nothing is known. */
+        public static final FleetLoad UNKNOWN = new FleetLoad(0, 0, 0, 0, 0, 0, 0, 0);
+    }
+}

@@ -1,0 +1,63 @@
+package io.berth.placement.view;
+
+import io.berth.placement.state.DeploymentTable;
+import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.TenantTable;
+import io.berth.schemas.protocol.SandboxKind;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The stored files that some of the functions name: their code, the code to roll back to, and the
+ * documents of front ends. Copied between two entries.
+ *
+ * @param next where the next page begins; 0: this is the last.
+ */
+public record CodeRoots(List<Root> roots, int next) {
+    /** So few that no call waits noticeably for them. */
+    static final int ROWS = 1_024;
+
+    /**
+     * One file.
+     *
+     * @param digest as its owner has given it, so it may be none.
+     */
+    public record Root(String tenant, String digest) {}
+
+    static CodeRoots page(final PlacementState state, final int from, final int mostRows) {
+        final FunctionTable functions = state.functions;
+        final DeploymentTable deployments = state.deployments;
+        final int rows = Math.max(functions.highWater(), deployments.highWater());
+        final int end = Math.min(from + mostRows, rows);
+        final List<Root> roots = new ArrayList<>();
+        for (int row = from; row < end; row++) {
+            if (functions.isLive(row) && isStored(functions.get(row, FunctionTable.KIND))) {
+                roots.add(root(state, row, functions.get(row, FunctionTable.CODE)));
+            }
+            if (deployments.isLive(row)) {
+                final int function = deployments.get(row, DeploymentTable.FUNCTION);
+                if (isStored(deployments.get(row, DeploymentTable.FORMER_KIND))) {
+                    roots.add(
+                            root(
+                                    state,
+                                    function,
+                                    deployments.get(row, DeploymentTable.FORMER_CODE)));
+                }
+                roots.add(root(state, function, deployments.get(row, DeploymentTable.DOCUMENT)));
+            }
+        }
+        return new CodeRoots(roots, end == rows ? 0 : end);
+    }
+
+    private static boolean isStored(final int kind) {
+        return kind == SandboxKind.PROCESS.value();
+    }
+
+    private static Root root(final PlacementState state, final int function, final String digest) {
+        return new Root(
+                state.tenants.get(
+                        state.functions.get(function, FunctionTable.TENANT), TenantTable.NAME),
+                digest);
+    }
+}

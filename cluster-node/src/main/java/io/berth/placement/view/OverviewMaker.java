@@ -1,0 +1,225 @@
+package io.berth.placement.view;
+
+import io.berth.placement.PlacementCore;
+import io.berth.placement.WaitLedger;
+import io.berth.placement.state.CellTable;
+import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.RecordTable;
+import io.berth.placement.state.TenantTable;
+import io.berth.placement.state.WorkerTable;
+import io.berth.placement.view.CellOverview.FleetLoad;
+import io.berth.placement.view.CellOverview.FunctionUse;
+import io.berth.placement.view.CellOverview.TenantUse;
+import io.berth.placement.view.CellOverview.WorkerUse;
+import io.berth.schemas.protocol.InvocationState;
+import io.berth.schemas.protocol.PlacementKind;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.schemas.protocol.WorkerState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Copies a {@link CellOverview} out of the state, between two entries. */
+final class OverviewMaker {
+    private static final int MOST_WORKERS = 256;
+
+    /** Told from 0 on, so that the first refusal shows as a rise. */
+    private static final List<RejectReason> REFUSALS =
+            List.of(
+                    RejectReason.UNKNOWN_FUNCTION,
+                    RejectReason.FUNCTION_DISABLED,
+                    RejectReason.DEADLINE,
+                    RejectReason.TENANT_CONCURRENCY,
+                    RejectReason.FUNCTION_CONCURRENCY,
+                    RejectReason.UNRESERVED_CONCURRENCY,
+                    RejectReason.QUEUE_FULL,
+                    RejectReason.TENANT_QUEUE_FULL,
+                    RejectReason.NO_CAPACITY,
+                    RejectReason.NO_LABELLED_WORKER,
+                    RejectReason.SCALE_UP_RATE,
+                    RejectReason.START_FAILED);
+
+    private static final List<InvocationState> ENDS =
+            List.of(
+                    InvocationState.COMPLETED,
+                    InvocationState.FAILED,
+                    InvocationState.TIMED_OUT,
+                    InvocationState.CANCELLED,
+                    InvocationState.LOST);
+
+    private final PlacementCore core;
+    private final PlacementState state;
+
+    OverviewMaker(final PlacementCore core) {
+        this.core = core;
+        state = core.state;
+    }
+
+    CellOverview make(
+            final CallTotals totals, final FunctionTallies tallies, final WaitLedger waits) {
+        final List<FunctionUse> functions = new ArrayList<>();
+        final Map<String, TenantUse> tenants = new TreeMap<>();
+        for (final FunctionTallies.Tally tally : tallies.all) {
+            final int function = tallies.indexOf(tally);
+            if (function != RecordTable.NONE) {
+                final TenantUse tenant =
+                        tenant(state.functions.get(function, FunctionTable.TENANT));
+                tenants.put(tenant.name(), tenant);
+                functions.add(function(tenant.name(), function, tally, waits));
+            }
+        }
+        final Map<String, Long> workerStates = new TreeMap<>();
+        for (final WorkerState one : EnumSet.range(WorkerState.ACTIVE, WorkerState.DRAINING)) {
+            workerStates.put(word(one), (long) state.fleet.workers(one));
+        }
+        final Map<String, Long> sandboxStates = new TreeMap<>();
+        for (final SandboxState one : EnumSet.range(SandboxState.STARTING, SandboxState.STUCK)) {
+            sandboxStates.put(word(one), (long) state.fleet.sandboxes(one));
+        }
+        final Map<String, Long> placements =
+                counts(
+                        PlacementKind.values(),
+                        totals.placements,
+                        EnumSet.range(PlacementKind.WARM, PlacementKind.QUEUED));
+        placements.put("booked", totals.booked);
+        final CellTable cell = state.cell;
+        return new CellOverview(
+                state.nowNs(),
+                cell.get(CellTable.QUEUED),
+                cell.get(CellTable.IN_FLIGHT),
+                state.functions.size(),
+                state.clients.size(),
+                cell.get(CellTable.USED_MB),
+                cell.get(CellTable.TOTAL_MB),
+                workerStates,
+                sandboxStates,
+                placements,
+                counts(InvocationState.values(), totals.ends, ENDS),
+                counts(RejectReason.values(), totals.refusals, REFUSALS),
+                totals.waits.copy(),
+                totals.runs.copy(),
+                totals.starts.copy(),
+                functions,
+                new ArrayList<>(tenants.values()),
+                workers(),
+                load(waits));
+    }
+
+    private static <E extends Enum<E>> Map<String, Long> counts(
+            final E[] all, final long[] counts, final Collection<E> always) {
+        final Map<String, Long> named = new TreeMap<>();
+        for (final E one : all) {
+            if (counts[one.ordinal()] != 0 || always.contains(one)) {
+                named.put(word(one), counts[one.ordinal()]);
+            }
+        }
+        return named;
+    }
+
+    private static String word(final Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    private FunctionUse function(
+            final String tenant,
+            final int function,
+            final FunctionTallies.Tally tally,
+            final WaitLedger waits) {
+        final FunctionTable table = state.functions;
+        return new FunctionUse(
+                tenant,
+                table.get(function, FunctionTable.NAME),
+                table.get(function, FunctionTable.IN_FLIGHT),
+                table.isReserved(function)
+                        ? table.get(function, FunctionTable.RESERVED_CONCURRENCY)
+                        : -1,
+                table.get(function, FunctionTable.QUEUED),
+                table.get(function, FunctionTable.SANDBOXES),
+                table.perSandbox(function),
+                table.get(function, FunctionTable.FAILED_STARTS),
+                tally.runs,
+                tally.runNs,
+                tally.cold,
+                tally.refused,
+                waits.queuedFor(function, RejectReason.NO_CPU),
+                waits.queuedFor(function, RejectReason.NO_START_SLOT));
+    }
+
+    private TenantUse tenant(final int tenant) {
+        final TenantTable table = state.tenants;
+        return new TenantUse(
+                table.get(tenant, TenantTable.NAME),
+                table.get(tenant, TenantTable.IN_FLIGHT),
+                table.get(tenant, TenantTable.CONCURRENCY_LIMIT),
+                table.get(tenant, TenantTable.QUEUED));
+    }
+
+    private FleetLoad load(final WaitLedger waits) {
+        long cores = 0;
+        long available = 0;
+        long demand = 0;
+        int saturated = 0;
+        int slow = 0;
+        for (int i = 0; i < state.candidates.size(); i++) {
+            final CpuFigures cpu = CpuFigures.of(core, state.candidates.get(i));
+            // A faulty worker starts no processes, so its idle CPUs would hide a saturation.
+            if (!cpu.faulty()) {
+                cores += cpu.cores();
+                available += cpu.available();
+                demand += cpu.demand();
+                saturated += cpu.demand() > cpu.available() ? 1 : 0;
+                slow += cpu.slow() ? 1 : 0;
+            }
+        }
+        return new FleetLoad(
+                cores,
+                available,
+                demand,
+                saturated,
+                slow,
+                state.cpu.faulty(),
+                waits.queuedFor(RejectReason.NO_CPU),
+                waits.queuedFor(RejectReason.NO_START_SLOT));
+    }
+
+    private List<WorkerUse> workers() {
+        final List<WorkerUse> faulty = new ArrayList<>();
+        final List<WorkerUse> sound = new ArrayList<>();
+        for (int worker = 0; worker < state.workers.highWater(); worker++) {
+            if (state.workers.isLive(worker)) {
+                final List<WorkerUse> list =
+                        state.isActive(worker)
+                                        && !core.startFailures.isSuspect(worker)
+                                        && state.workers.get(worker, WorkerTable.FAULTY) == 0
+                                ? sound
+                                : faulty;
+                if (list.size() < MOST_WORKERS) {
+                    list.add(worker(worker));
+                }
+            }
+        }
+        faulty.addAll(sound.subList(0, Math.min(sound.size(), MOST_WORKERS - faulty.size())));
+        return faulty;
+    }
+
+    private WorkerUse worker(final int worker) {
+        final WorkerTable table = state.workers;
+        return new WorkerUse(
+                table.get(worker, WorkerTable.NAME),
+                WorkerState.get((short) table.get(worker, WorkerTable.STATE)),
+                core.startFailures.isSuspect(worker),
+                table.get(worker, WorkerTable.ZONE),
+                table.get(worker, WorkerTable.SANDBOXES),
+                table.get(worker, WorkerTable.BUSY),
+                table.get(worker, WorkerTable.STARTING),
+                table.get(worker, WorkerTable.USED_MB),
+                table.get(worker, WorkerTable.MEMORY_MB),
+                CpuFigures.of(core, worker));
+    }
+}

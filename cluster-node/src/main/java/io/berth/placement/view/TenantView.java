@@ -1,0 +1,269 @@
+package io.berth.placement.view;
+
+import static io.berth.placement.state.RecordTable.NONE;
+
+import io.berth.placement.PlacementCore;
+import io.berth.placement.WaitLedger;
+import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.IndexList;
+import io.berth.placement.state.IntColumn;
+import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.RecordTable;
+import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.TenantTable;
+import io.berth.placement.state.VersionIndex;
+import io.berth.placement.state.WorkerTable;
+import io.berth.placement.view.CellOverview.Latency;
+import io.berth.placement.view.FunctionTallies.Tally;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.schemas.protocol.SandboxState;
+import io.berth.schemas.protocol.WorkerState;
+import io.berth.wire.Qualifier;
+import io.berth.wire.Route;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import org.agrona.collections.IntArrayList;
+
+/** Copies what is one tenant's out of the state. Holds until the next entry. */
+public final class TenantView {
+    private static final int MOST_ROWS = 256;
+    private static final int MOST_NAMES = 16;
+
+    private final PlacementCore core;
+    private final PlacementState state;
+    private final FunctionTable functions;
+    private final FunctionTallies tallies;
+    private final WaitLedger waits;
+    private final String name;
+    private final int tenant;
+
+    TenantView(
+            final PlacementCore core,
+            final FunctionTallies tallies,
+            final WaitLedger waits,
+            final String name) {
+        this.core = core;
+        this.tallies = tallies;
+        this.waits = waits;
+        this.name = name;
+        state = core.state;
+        functions = state.functions;
+        tenant = core.functionService.findTenant(name);
+    }
+
+    /**
+     * @param function a name for all its versions, or {@code NAME:QUALIFIER} for those it leads to.
+     */
+    public Optional<FunctionIds> idsOf(final String function) {
+        final int named = core.functionService.find(name, function);
+        if (named != NONE) {
+            return ids(
+                    functions.baseOf(named),
+                    number ->
+                            !functions.isVersion(named) || number == state.versions.number(named));
+        }
+        final int colon = function.lastIndexOf(':');
+        final int base =
+                colon < 0 ? NONE : core.functionService.find(name, function.substring(0, colon));
+        if (base == NONE || functions.isVersion(base)) {
+            return Optional.empty();
+        }
+        final String qualifier = function.substring(colon + 1);
+        final int alias = state.versions.findAlias(base, qualifier);
+        if (alias == NONE && !qualifier.equals(Qualifier.LATEST)) {
+            return Optional.empty();
+        }
+        final Route route = alias == NONE ? Route.to(0) : core.aliases.describe(alias).route();
+        return ids(base, number -> number == route.version() || route.names(number));
+    }
+
+    private Optional<FunctionIds> ids(final int base, final IntPredicate isWanted) {
+        final Map<Integer, Long> ids = new TreeMap<>();
+        for (int one = base; one != NONE; one = state.versions.nextLive(one)) {
+            if (isWanted.test(state.versions.number(one))) {
+                ids.put(state.versions.number(one), state.functionId(one));
+            }
+        }
+        return Optional.of(new FunctionIds(functions.get(base, FunctionTable.NAME), ids));
+    }
+
+    /** Takes time in proportion to the functions and sandboxes of the cell. */
+    public TenantOverview overview() {
+        final IntArrayList own =
+                rows(
+                        functions,
+                        one ->
+                                isOwn(one)
+                                        && !functions.isVersion(one)
+                                        && functions.get(one, FunctionTable.DELETED) == 0);
+        final IntArrayList workers = rows(state.workers, any -> true);
+        final long[] boundsNs = new long[Latency.BUCKETS - 1];
+        Arrays.setAll(boundsNs, Latency::boundNs);
+        final TenantTable table = state.tenants;
+        final boolean isKnown = tenant != NONE;
+        return new TenantOverview(
+                name,
+                isKnown ? table.get(tenant, TenantTable.IN_FLIGHT) : 0,
+                isKnown ? table.get(tenant, TenantTable.CONCURRENCY_LIMIT) : -1,
+                isKnown ? table.get(tenant, TenantTable.RESERVED) : 0,
+                isKnown ? table.get(tenant, TenantTable.QUEUED) : 0,
+                boundsNs,
+                own.size(),
+                choose(own, one -> !talliesOf(one).isEmpty(), this::function),
+                workers.size(),
+                choose(workers, one -> !sandboxesOn(one).isEmpty(), this::worker));
+    }
+
+    private static <T> List<T> choose(
+            final IntArrayList rows, final IntPredicate comesFirst, final IntFunction<T> copy) {
+        final List<T> chosen = new ArrayList<>();
+        for (final boolean isFirst : List.of(true, false)) {
+            for (int i = 0; i < rows.size() && chosen.size() < MOST_ROWS; i++) {
+                if (comesFirst.test(rows.getInt(i)) == isFirst) {
+                    chosen.add(copy.apply(rows.getInt(i)));
+                }
+            }
+        }
+        return chosen;
+    }
+
+    private TenantOverview.Function function(final int base) {
+        final VersionIndex index = state.versions;
+        final List<Integer> versions = new ArrayList<>();
+        for (int one = index.nextLive(base); one != NONE; one = index.nextLive(one)) {
+            versions.add(index.number(one));
+        }
+        final List<Qualifier> aliases = new ArrayList<>();
+        for (int one = index.aliasesOf.first(base); one != NONE; one = index.aliasesOf.next(one)) {
+            aliases.add(core.aliases.describe(one));
+        }
+        return new TenantOverview.Function(
+                functions.get(base, FunctionTable.NAME),
+                SandboxKind.get((short) functions.get(base, FunctionTable.KIND)),
+                functions.get(base, FunctionTable.MEMORY_MB),
+                functions.get(base, FunctionTable.TIMEOUT_NS),
+                functions.isReserved(base)
+                        ? functions.get(base, FunctionTable.RESERVED_CONCURRENCY)
+                        : -1,
+                sum(base, FunctionTable.PROVISIONED),
+                functions.perSandbox(base),
+                functions.get(base, FunctionTable.MAX_QUEUED),
+                sum(base, FunctionTable.IN_FLIGHT),
+                sum(base, FunctionTable.QUEUED),
+                queuedFor(base, RejectReason.NO_CPU),
+                queuedFor(base, RejectReason.NO_START_SLOT),
+                sum(base, FunctionTable.SANDBOXES),
+                sum(base, FunctionTable.FAILED_STARTS),
+                versions,
+                aliases,
+                counts(talliesOf(base)));
+    }
+
+    private static TenantOverview.Counts counts(final List<Tally> all) {
+        final long[] buckets = new long[Latency.BUCKETS];
+        long runs = 0;
+        long runNs = 0;
+        long waitNs = 0;
+        long cold = 0;
+        long refused = 0;
+        for (final Tally tally : all) {
+            Arrays.setAll(buckets, i -> buckets[i] + tally.runBuckets[i]);
+            runs += tally.runs;
+            runNs += tally.runNs;
+            waitNs += tally.waitNs;
+            cold += tally.cold;
+            refused += tally.refused;
+        }
+        return new TenantOverview.Counts(runs, runNs, buckets, waitNs, cold, refused);
+    }
+
+    private TenantOverview.Worker worker(final int worker) {
+        final SandboxTable sandboxes = state.sandboxes;
+        final Map<SandboxState, Integer> byState = new TreeMap<>();
+        final Map<String, Integer> byName = new TreeMap<>();
+        int usedMb = 0;
+        for (final int sandbox : sandboxesOn(worker).toIntArray()) {
+            usedMb += sandboxes.get(sandbox, SandboxTable.MEMORY_MB);
+            byState.merge(
+                    SandboxState.get((short) sandboxes.get(sandbox, SandboxTable.STATE)),
+                    1,
+                    Integer::sum);
+            final String function =
+                    functions.get(
+                            sandboxes.get(sandbox, SandboxTable.FUNCTION), FunctionTable.NAME);
+            if (byName.size() < MOST_NAMES || byName.containsKey(function)) {
+                byName.merge(function, 1, Integer::sum);
+            }
+        }
+        final WorkerTable table = state.workers;
+        return new TenantOverview.Worker(
+                table.get(worker, WorkerTable.NAME),
+                WorkerState.get((short) table.get(worker, WorkerTable.STATE)),
+                table.get(worker, WorkerTable.ZONE),
+                table.get(worker, WorkerTable.MEMORY_MB),
+                usedMb,
+                byState,
+                byName,
+                CpuFigures.of(core, worker));
+    }
+
+    private IntArrayList sandboxesOn(final int worker) {
+        final IndexList all = state.workerSandboxes;
+        final IntArrayList own = new IntArrayList();
+        for (int one = all.first(worker); one != NONE; one = all.next(one)) {
+            if (isOwn(state.sandboxes.get(one, SandboxTable.FUNCTION))) {
+                own.addInt(one);
+            }
+        }
+        return own;
+    }
+
+    private boolean isOwn(final int function) {
+        return functions.isLive(function)
+                && functions.get(function, FunctionTable.TENANT) == tenant;
+    }
+
+    private List<Tally> talliesOf(final int base) {
+        final List<Tally> found = new ArrayList<>();
+        for (int one = base; one != NONE; one = state.versions.nextLive(one)) {
+            final Tally tally = tallies.find(state.functionId(one));
+            if (tally != null) {
+                found.add(tally);
+            }
+        }
+        return found;
+    }
+
+    private int queuedFor(final int base, final RejectReason cause) {
+        int calls = 0;
+        for (int one = base; one != NONE; one = state.versions.nextLive(one)) {
+            calls += waits.queuedFor(one, cause);
+        }
+        return calls;
+    }
+
+    private int sum(final int base, final IntColumn column) {
+        int sum = 0;
+        for (int one = base; one != NONE; one = state.versions.nextLive(one)) {
+            sum += functions.get(one, column);
+        }
+        return sum;
+    }
+
+    private static IntArrayList rows(final RecordTable table, final IntPredicate isWanted) {
+        final IntArrayList rows = new IntArrayList();
+        for (int row = 0; row < table.highWater(); row++) {
+            if (table.isLive(row) && isWanted.test(row)) {
+                rows.addInt(row);
+            }
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,80 @@
+package io.berth.placement.view;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.control.Sha256;
+import io.berth.placement.Cell;
+import io.berth.placement.FunctionMaker;
+import io.berth.placement.PlacementCommands;
+import io.berth.placement.Publisher;
+import io.berth.placement.message.VersionMessages.ChangeFunction;
+import io.berth.placement.message.VersionMessages.Guard;
+import io.berth.schemas.protocol.FunctionAction;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.Route;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class CodeRootsTest {
+    private final Cell cell = Cell.started();
+    private final Publisher operator = new Publisher(cell);
+
+    private void deploy(final String digit) {
+        cell.function(
+                new PlacementCommands.FunctionSettings(
+                        "acme",
+                        "f",
+                        SandboxKind.PROCESS,
+                        digit.repeat(64),
+                        Cell.MS,
+                        Cell.MS,
+                        0,
+                        128,
+                        1,
+                        1,
+                        0,
+                        0,
+                        "runtime=node"));
+    }
+
+    private Set<String> roots() {
+        final Set<String> roots = new HashSet<>();
+        int next = 0;
+        do {
+            final CodeRoots page = CodeRoots.page(cell.machine.state(), next, 1);
+            page.roots().stream()
+                    .filter(root -> Sha256.isDigest(root.digest()))
+                    .forEach(root -> roots.add(root.tenant() + ' ' + root.digest().charAt(0)));
+            next = page.next();
+        } while (next > 0);
+        return roots;
+    }
+
+    @Test
+    void shouldNameVersionsFormerCodeAndDocumentsUntilTheFunctionIsDeleted() {
+        operator.put(FunctionMaker.of("other", "synthetic").code("0".repeat(64)));
+        deploy("1");
+        final Guard read = operator.guard();
+        operator.say(
+                new ChangeFunction(
+                        FunctionAction.PUBLISH,
+                        Route.to(0),
+                        0,
+                        "acme",
+                        "f",
+                        "",
+                        new Guard(
+                                Cell.ADMIN,
+                                1,
+                                read.functionId(),
+                                read.revision(),
+                                "d".repeat(64))));
+        List.of("2", "3", "4").forEach(this::deploy);
+
+        assertEquals(Set.of("acme 1", "acme 3", "acme 4", "acme d"), roots());
+        operator.delete("f");
+        assertEquals(Set.of(), roots());
+    }
+}
