@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.PlacementHeart;
+import io.berth.placement.StateMachine;
 import io.berth.placement.message.ClientRequests.Expel;
 import io.berth.placement.message.EgressMessage;
 import io.berth.placement.snapshot.SnapshotSink;
@@ -34,7 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class AccessControl {
     private final AccessView view;
-    private final PlacementHeart heart;
+    private final StateMachine heart;
     private final EgressPublisher publisher;
     private final Permissions permissions;
     private final AgreedKeys agreed;
@@ -46,7 +46,7 @@ final class AccessControl {
 
     AccessControl(
             final AccessView view,
-            final PlacementHeart heart,
+            final StateMachine heart,
             final EgressPublisher publisher,
             final PlacementCertifier certifier) {
         this.view = view;

@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.PlacementHeart;
+import io.berth.placement.StateMachine;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.NodeKeysEncoder;
@@ -21,14 +21,14 @@ final class AgreedKeys {
     private static final int MOST_NODES = 12;
 
     private final AccessView view;
-    private final PlacementHeart heart;
+    private final StateMachine heart;
     private final EgressPublisher publisher;
     private final Long2ObjectHashMap<KeyFile.Entry> bySession = new Long2ObjectHashMap<>();
 
     /** For a placement that is told again while its worker has no session. */
     private final Map<String, KeyFile.Entry> lastByName = new HashMap<>();
 
-    AgreedKeys(final AccessView view, final PlacementHeart heart, final EgressPublisher publisher) {
+    AgreedKeys(final AccessView view, final StateMachine heart, final EgressPublisher publisher) {
         this.view = view;
         this.heart = heart;
         this.publisher = publisher;

@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.PlacementHeart;
+import io.berth.placement.StateMachine;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -27,7 +27,7 @@ final class EpochWatch {
     /**
      * @param isReplay whether the entry is older than this run of the node, so that it is no news.
      */
-    void look(final PlacementHeart heart, final ServiceCounters counters, final boolean isReplay) {
+    void look(final StateMachine heart, final ServiceCounters counters, final boolean isReplay) {
         final long proofs = heart.provenBack();
         counters.set(ServiceCounters.Kind.CELL_EPOCH, heart.cellEpoch());
         counters.set(ServiceCounters.Kind.PROVEN_BACK, proofs);
@@ -65,7 +65,7 @@ final class EpochWatch {
         keeper.accept(newEpoch);
     }
 
-    private static String why(final PlacementHeart heart) {
+    private static String why(final StateMachine heart) {
         return "its epoch "
                 + heart.cellEpoch()
                 + " is being raised, or the state was restored and waits for"

@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.PlacementHeart;
+import io.berth.placement.StateMachine;
 import io.berth.placement.message.ClientMessages.FunctionResolved;
 import io.berth.placement.message.ClientMessages.HelloRejected;
 import io.berth.placement.message.ClientMessages.Rejected;
@@ -62,13 +62,13 @@ import org.agrona.sbe.MessageDecoderFlyweight;
 final class Permissions {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
-    private final PlacementHeart heart;
+    private final StateMachine heart;
     private final StructureCheck structure = StructureCheck.protocol();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final InvokeDecoder invoke = new InvokeDecoder();
     private int length;
 
-    Permissions(final PlacementHeart heart) {
+    Permissions(final StateMachine heart) {
         this.heart = heart;
     }
 

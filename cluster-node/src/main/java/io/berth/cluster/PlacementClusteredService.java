@@ -10,8 +10,8 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.berth.config.HeapUse;
-import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
+import io.berth.placement.StateMachine;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.view.CallJournal;
 import io.berth.schemas.protocol.SetStoragePolicyDecoder;
@@ -35,7 +35,7 @@ import org.agrona.concurrent.SystemNanoClock;
 public final class PlacementClusteredService implements ClusteredService {
     private static final int OUTBOX_SHARE_OF_A_SESSION = 4;
 
-    private final Function<PlacementOutput, PlacementHeart> heartFactory;
+    private final Function<PlacementOutput, StateMachine> heartFactory;
     private final PlacementCertifier certifier;
     private final int outboxCapacity;
     private final EntrySkips skips;
@@ -63,7 +63,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private AccessControl access;
     private SessionRoster roster;
     private StoragePolicyAdapter storagePolicy;
-    private PlacementHeart heart;
+    private StateMachine heart;
     private CallJournal journal;
     private IngressAdapter ingress;
     private NodeMessages nodeMessages;
@@ -88,7 +88,7 @@ public final class PlacementClusteredService implements ClusteredService {
      * @param accessView is told the keys in force.
      */
     public PlacementClusteredService(
-            final Function<PlacementOutput, PlacementHeart> heartFactory,
+            final Function<PlacementOutput, StateMachine> heartFactory,
             final PlacementCertifier certifier,
             final int outboxCapacity,
             final List<EntrySkip> skips,

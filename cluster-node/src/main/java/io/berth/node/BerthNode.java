@@ -43,9 +43,9 @@ import io.berth.node.storage.BackupKeeper;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.node.storage.EpochFiles;
 import io.berth.node.storage.StorageKeeper;
-import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.StateMachine;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.ProcessClock;
@@ -166,7 +166,7 @@ public final class BerthNode implements AutoCloseable {
         private static final int SESSION_HEADER_LENGTH = 32;
 
         private final NodeConfiguration configuration;
-        private Function<PlacementOutput, PlacementHeart> heartFactory = PlacementStateMachine::new;
+        private Function<PlacementOutput, StateMachine> heartFactory = PlacementStateMachine::new;
         private Consumer<String> log = line -> {};
         private Runnable terminationHook = () -> {};
         private Runnable restartHook = () -> terminationHook.run();
@@ -206,7 +206,7 @@ public final class BerthNode implements AutoCloseable {
         }
 
         /** Replaces the state machine; for tests. */
-        public Context heartFactory(final Function<PlacementOutput, PlacementHeart> heartFactory) {
+        public Context heartFactory(final Function<PlacementOutput, StateMachine> heartFactory) {
             this.heartFactory = heartFactory;
             return this;
         }

@@ -12,7 +12,7 @@ import io.berth.node.control.ControlServer;
 import io.berth.node.control.FunctionsRoute;
 import io.berth.node.control.TenantRoute;
 import io.berth.node.repair.NodeRejoin;
-import io.berth.repeat.Look;
+import io.berth.repeat.AttemptQuery;
 import io.berth.transport.DriverSetup;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
@@ -193,7 +193,8 @@ public final class NodeLauncher {
                     FunctionsRoute.PATH,
                     new FunctionsRoute(context.window(), node.codeKeeper().store()));
             control.route(TenantRoute.PATH, new TenantRoute(configuration, context.window()));
-            control.route(Look.PATH, new AttemptRoute(context.window(), control::isSettled));
+            control.route(
+                    AttemptQuery.PATH, new AttemptRoute(context.window(), control::isSettled));
             context.integrity().serve(control);
 
             control.route(AuditPage.PATH, new AuditRoute(context));

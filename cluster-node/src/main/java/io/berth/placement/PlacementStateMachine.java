@@ -35,7 +35,7 @@ import io.berth.placement.view.WorkerVisitor;
  * copy loaded from a snapshot. Single threaded; no method throws for any argument values. Starts
  * without settings and refuses everything until an operator or a snapshot gives it some.
  */
-public final class PlacementStateMachine implements PlacementCommands, PlacementHeart {
+public final class PlacementStateMachine implements PlacementCommands, StateMachine {
     final PlacementCore core;
     private final StateDigest digest = new StateDigest();
     private final LogEntries entries;

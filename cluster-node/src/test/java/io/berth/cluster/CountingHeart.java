@@ -2,9 +2,9 @@ package io.berth.cluster;
 
 import io.berth.placement.Messages;
 import io.berth.placement.PlacementCommands;
-import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.StateMachine;
 import io.berth.placement.message.ClientMessages.ClientWelcome;
 import io.berth.placement.message.ClientMessages.Rejected;
 import io.berth.placement.message.EgressMessage;
@@ -27,7 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Stands for the state machine: counts entries, remembers that it was initialised, answers Hello,
  * status and digest queries, and can be made to fail.
  */
-public final class CountingHeart implements PlacementHeart {
+public final class CountingHeart implements StateMachine {
     /** Sequence of an Invoke that makes the heart throw. */
     public static final long POISON_SEQUENCE = 0xDEAD;
 
@@ -261,7 +261,7 @@ public final class CountingHeart implements PlacementHeart {
     /**
      * @return a factory that hands each new heart to {@code observer}.
      */
-    public static java.util.function.Function<PlacementOutput, PlacementHeart> factory(
+    public static java.util.function.Function<PlacementOutput, StateMachine> factory(
             final Consumer<CountingHeart> observer) {
         return output -> {
             final CountingHeart heart = new CountingHeart(output);

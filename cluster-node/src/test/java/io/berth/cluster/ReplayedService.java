@@ -16,8 +16,8 @@ import io.aeron.cluster.codecs.TimerEventDecoder;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterClock;
-import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.StateMachine;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import java.lang.reflect.Proxy;
@@ -47,7 +47,7 @@ final class ReplayedService {
     private final Map<Long, ClientSession> sessions = new TreeMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private PlacementClusteredService service;
-    private PlacementHeart heart;
+    private StateMachine heart;
     private long position;
     private long time;
 

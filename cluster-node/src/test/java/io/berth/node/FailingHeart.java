@@ -2,9 +2,9 @@ package io.berth.node;
 
 import io.berth.placement.Messages;
 import io.berth.placement.PlacementCommands;
-import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.StateMachine;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.function.Function;
@@ -40,9 +40,9 @@ final class FailingHeart {
         return (long) arguments[0] == failingTimestampNs;
     }
 
-    Function<PlacementOutput, PlacementHeart> factory() {
+    Function<PlacementOutput, StateMachine> factory() {
         return output -> {
-            final PlacementHeart heart = new PlacementStateMachine(output);
+            final StateMachine heart = new PlacementStateMachine(output);
             final PlacementCommands real = heart.commands();
             final PlacementCommands failing =
                     (PlacementCommands)
@@ -61,10 +61,10 @@ final class FailingHeart {
                                             throw e.getCause();
                                         }
                                     });
-            return (PlacementHeart)
+            return (StateMachine)
                     Proxy.newProxyInstance(
-                            PlacementHeart.class.getClassLoader(),
-                            new Class<?>[] {PlacementHeart.class},
+                            StateMachine.class.getClassLoader(),
+                            new Class<?>[] {StateMachine.class},
                             (proxy, method, arguments) ->
                                     method.getName().equals("commands")
                                             ? failing

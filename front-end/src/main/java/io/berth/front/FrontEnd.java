@@ -6,13 +6,13 @@ import io.berth.config.BackgroundThread;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.front.access.AccessKey;
-import io.berth.front.access.KeyGate;
-import io.berth.front.access.LoopbackGate;
+import io.berth.front.access.KeyAuthenticator;
+import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
 import io.berth.front.cell.CellClients;
 import io.berth.front.control.ControlPlane;
 import io.berth.front.http.AccessLog;
-import io.berth.front.http.Gate;
+import io.berth.front.http.Authenticator;
 import io.berth.front.http.HttpServer;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.CallSlots;
@@ -23,7 +23,7 @@ import io.berth.front.invoke.OnDemandClient;
 import io.berth.front.invoke.Streams;
 import io.berth.front.invoke.WorkerSizes;
 import io.berth.front.page.PageRoutes;
-import io.berth.front.repeat.NodeLookout;
+import io.berth.front.repeat.NodeAttemptLookup;
 import io.berth.front.repeat.OnceInvoker;
 import io.berth.front.url.UrlRoutes;
 import io.berth.metrics.Monitored;
@@ -70,10 +70,10 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         secondClient = new OnDemandClient(cell::connectForCalls);
         control = new ControlPlane(cell);
         nameTenants();
-        final Gate gate =
+        final Authenticator gate =
                 settings.accessKeys() == null
-                        ? new LoopbackGate()
-                        : new KeyGate(settings.accessKeys(), Clock.systemUTC());
+                        ? new LoopbackAuthenticator()
+                        : new KeyAuthenticator(settings.accessKeys(), Clock.systemUTC());
         server = new HttpServer(routes(), gate, settings.limits(), log);
         server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
         if (certificate != null) {
@@ -104,7 +104,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 new OnceInvoker(
                         new CallSlots(
                                 Invoker.of(cell.calls()), secondClient, ClientSettings.MAX_SLOTS),
-                        new NodeLookout(nodes),
+                        new NodeAttemptLookup(nodes),
                         System::nanoTime);
         final Invoker invoker = new CapacityCheck(once, new WorkerSizes(nodes));
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
@@ -158,7 +158,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         control.urls()
                 .addTenants(
                         settings.accessKeys() == null
-                                ? Set.of(LoopbackGate.TENANT)
+                                ? Set.of(LoopbackAuthenticator.TENANT)
                                 : settings.accessKeys().all().stream()
                                         .map(AccessKey::tenant)
                                         .collect(Collectors.toSet()));

@@ -1,6 +1,6 @@
 package io.berth.repeat;
 
-import io.berth.repeat.Sighting.Kind;
+import io.berth.repeat.AttemptStatus.Kind;
 
 /** Makes one answer of what the workers of a roster say to a look. */
 public final class Search {
@@ -18,9 +18,9 @@ public final class Search {
     }
 
     /**
-     * @param said {@link Sighting#NONE} for a worker that has not answered.
+     * @param said {@link AttemptStatus#NONE} for a worker that has not answered.
      */
-    public void add(final Sighting said) {
+    public void add(final AttemptStatus said) {
         if (said.kind().compareTo(kind) > 0) {
             kind = said.kind();
             workerId = said.workerId();
@@ -32,7 +32,7 @@ public final class Search {
     }
 
     /** Final once it is a run, or all have been added. */
-    public Sighting sighting() {
-        return new Sighting(kind, workerId, roster, memberMs);
+    public AttemptStatus sighting() {
+        return new AttemptStatus(kind, workerId, roster, memberMs);
     }
 }

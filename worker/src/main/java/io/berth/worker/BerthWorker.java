@@ -4,7 +4,7 @@ import io.berth.code.CodeClient;
 import io.berth.config.ProcessLog;
 import io.berth.logs.LogQuery;
 import io.berth.metrics.MetricsServer;
-import io.berth.repeat.Look;
+import io.berth.repeat.AttemptQuery;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
 import io.berth.transport.EpollLoop;
@@ -165,7 +165,7 @@ public final class BerthWorker {
         routes.put(LogQuery.PATH, new LogsRoute(logs, context.settings().name()));
         final AttemptLedger attempts = new AttemptLedger(System::nanoTime);
         agent.protocol().admitBy(attempts);
-        routes.put(Look.PATH, attempts::answer);
+        routes.put(AttemptQuery.PATH, attempts::answer);
         return new WorkerControl(
                 new InetSocketAddress(
                         context.endpoint().host(),

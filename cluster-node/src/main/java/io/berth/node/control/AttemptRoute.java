@@ -4,9 +4,9 @@ import io.berth.cluster.ServiceWindow;
 import io.berth.cluster.WorkerContact;
 import io.berth.control.ControlException;
 import io.berth.placement.view.CallJournal;
-import io.berth.repeat.Look;
+import io.berth.repeat.AttemptQuery;
+import io.berth.repeat.AttemptStatus;
 import io.berth.repeat.Search;
-import io.berth.repeat.Sighting;
 import io.berth.schemas.protocol.WorkerState;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ public final class AttemptRoute implements ControlRoute {
         final long roster =
                 service.look(
                         journal ->
-                                Look.rosterOf(
+                                AttemptQuery.rosterOf(
                                         journal.directory().cellEpoch(),
                                         journal.directory().registrationEpoch()));
         final List<WorkerContact> workers =
@@ -57,9 +57,9 @@ public final class AttemptRoute implements ControlRoute {
                         .toList();
         final long sinceLossMs =
                 TimeUnit.NANOSECONDS.toMillis(service.look(CallJournal::sinceWorkerLostNs));
-        final Look look =
-                new Look(
-                        Look.requestOf(tenant, request.parameter("request")),
+        final AttemptQuery look =
+                new AttemptQuery(
+                        AttemptQuery.requestOf(tenant, request.parameter("request")),
                         (int) request.number("attempt"),
                         request.number("reach"),
                         0,
@@ -80,7 +80,7 @@ public final class AttemptRoute implements ControlRoute {
     /** Answers as soon as one has the run: a worker that hangs is then not waited for. */
     private static boolean isFound(
             final List<WorkerContact> workers,
-            final Look look,
+            final AttemptQuery look,
             final Search search,
             final ControlRequest request)
             throws IOException {
@@ -88,7 +88,10 @@ public final class AttemptRoute implements ControlRoute {
         for (final WorkerContact one : workers) {
             open.add(
                     WorkerControlClient.ask(
-                                    one, Look.PATH, look.to(one.worker().id()).toBytes(), LIMIT)
+                                    one,
+                                    AttemptQuery.PATH,
+                                    look.to(one.worker().id()).toBytes(),
+                                    LIMIT)
                             .exceptionally(silence -> InputStream.nullInputStream()));
         }
         try {
@@ -117,11 +120,11 @@ public final class AttemptRoute implements ControlRoute {
         return (InputStream) answer;
     }
 
-    private static Sighting read(final InputStream answer) {
+    private static AttemptStatus read(final InputStream answer) {
         try {
-            return Sighting.read(answer);
+            return AttemptStatus.read(answer);
         } catch (final IOException cutOff) {
-            return Sighting.NONE;
+            return AttemptStatus.NONE;
         }
     }
 

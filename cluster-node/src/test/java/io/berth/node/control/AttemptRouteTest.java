@@ -9,7 +9,7 @@ import io.berth.control.ControlException;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.TestCell;
 import io.berth.node.access.NodeAccess;
-import io.berth.repeat.Look;
+import io.berth.repeat.AttemptQuery;
 import io.berth.wire.AccessList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ class AttemptRouteTest {
         // No service runs: a look that is taken up ends with this.
         final String takenUp = "its state machine is too busy to respond";
         try (ControlServer server = new ControlServer(node, line -> {}, null)) {
-            server.route(Look.PATH, new AttemptRoute(new ServiceWindow(), isSettled::get));
+            server.route(AttemptQuery.PATH, new AttemptRoute(new ServiceWindow(), isSettled::get));
             server.admitBy(caughtUp);
             assertEquals(takenUp, refusal(node, 0));
 
@@ -44,7 +44,8 @@ class AttemptRouteTest {
 
     private static String refusal(final NodeConfiguration node, final long worker) {
         final ControlChannel channel = new ControlChannel(node.self().ingress(), () -> null);
-        final String look = ControlChannel.request(Look.PATH, "tenant", "shop", "worker", worker);
+        final String look =
+                ControlChannel.request(AttemptQuery.PATH, "tenant", "shop", "worker", worker);
         return assertThrows(ControlException.class, () -> channel.ask(look, null, 60_000))
                 .getMessage();
     }

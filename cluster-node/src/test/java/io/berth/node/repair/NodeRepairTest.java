@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.node.NodeLauncher;
 import io.berth.node.TestCell;
-import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.StateMachine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -77,15 +77,15 @@ class NodeRepairTest {
         assertEquals(0, NodeRepair.lastRepairS(cell.configuration(2).nodeDir()));
     }
 
-    private PlacementHeart wrongInTheFirstRun(final PlacementOutput output) {
-        final PlacementHeart heart = new PlacementStateMachine(output);
+    private StateMachine wrongInTheFirstRun(final PlacementOutput output) {
+        final StateMachine heart = new PlacementStateMachine(output);
         if (!isWrong.getAndSet(false)) {
             return heart;
         }
-        return (PlacementHeart)
+        return (StateMachine)
                 Proxy.newProxyInstance(
-                        PlacementHeart.class.getClassLoader(),
-                        new Class<?>[] {PlacementHeart.class},
+                        StateMachine.class.getClassLoader(),
+                        new Class<?>[] {StateMachine.class},
                         (proxy, method, arguments) ->
                                 method.getName().equals("rollingDigest")
                                         ? (Object) (heart.rollingDigest() ^ 1)

@@ -12,14 +12,14 @@ final class Dispatcher {
     private static final int LARGE_BODY = 64 << 10;
 
     private final Routes routes;
-    private final Gate gate;
+    private final Authenticator gate;
     private final Consumer<String> log;
     private final TenantPool forLarge = new TenantPool("berth-front-large", HttpServer.THREADS);
 
     private boolean requiresTls;
     private AccessLog accessLog;
 
-    Dispatcher(final Routes routes, final Gate gate, final Consumer<String> log) {
+    Dispatcher(final Routes routes, final Authenticator gate, final Consumer<String> log) {
         this.routes = routes;
         this.gate = gate;
         this.log = log;

@@ -58,7 +58,7 @@ public final class HttpServer implements AutoCloseable {
      */
     public HttpServer(
             final Routes routes,
-            final Gate gate,
+            final Authenticator gate,
             final HttpLimits limits,
             final Consumer<String> log) {
         this.limits = limits;

@@ -38,7 +38,7 @@ public final class Request {
     private final QueryStringDecoder uri;
     private final InetSocketAddress peer;
     private final boolean hasTls;
-    private final Gate gate;
+    private final Authenticator gate;
     private final String id;
     private Route route;
     private String[] segments;
@@ -51,7 +51,7 @@ public final class Request {
             final HttpRequest head,
             final InetSocketAddress peer,
             final boolean hasTls,
-            final Gate gate) {
+            final Authenticator gate) {
         this.hasTls = hasTls;
         this.head = head;
         this.peer = peer;

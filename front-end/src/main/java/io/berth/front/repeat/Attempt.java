@@ -5,9 +5,9 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.front.http.LambdaError;
 import io.berth.front.invoke.Invocation;
-import io.berth.repeat.Look;
-import io.berth.repeat.Sighting;
-import io.berth.repeat.Sighting.Kind;
+import io.berth.repeat.AttemptQuery;
+import io.berth.repeat.AttemptStatus;
+import io.berth.repeat.AttemptStatus.Kind;
 import io.berth.wire.CallAttributes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -61,7 +61,7 @@ final class Attempt<T> {
         this.call = call;
         this.form = form;
         name = call.function().inCell() + '\n' + call.sdkInvocationId();
-        request = Look.requestOf(call.function().tenant(), name);
+        request = AttemptQuery.requestOf(call.function().tenant(), name);
         number = Math.max(1, call.attempt());
         roster = front.roster.get();
         arrivedNs = front.clock.nanoTime();
@@ -95,8 +95,8 @@ final class Attempt<T> {
 
     private void onSent(final T sent) {
         final InvocationResult end = form.endOf(sent);
-        final Sighting heldBack =
-                end == null ? null : Sighting.ofHeldBack(end.attributes(), end.payload());
+        final AttemptStatus heldBack =
+                end == null ? null : AttemptStatus.ofHeldBack(end.attributes(), end.payload());
         if (heldBack == null) {
             if (end != null && end.end() == ClientEnd.NOT_RUN) {
                 front.refusals.add(request, number);
@@ -127,14 +127,14 @@ final class Attempt<T> {
         final long reachMs = ageMs() + afterMs + (isClear ? PATIENCE_MS : (number - 1) * GAP_MS);
         then(
                 front.lookout.look(
-                        new Lookout.Question(
+                        new AttemptLookup.Question(
                                 call.function().tenant(), name, number, reachMs, runnerId),
                         afterMs),
                 this::onFound);
     }
 
-    private void onFound(final Lookout.Answer found) {
-        final Sighting sighting = found.sighting();
+    private void onFound(final AttemptLookup.Answer found) {
+        final AttemptStatus sighting = found.sighting();
         switch (sighting.kind()) {
             case ENDED -> answer.complete(form.replay(found.run(), sighting.workerId()));
             case RESULT_GONE ->
@@ -152,7 +152,7 @@ final class Attempt<T> {
         }
     }
 
-    private void onDoubt(final Sighting sighting) {
+    private void onDoubt(final AttemptStatus sighting) {
         if (isClear && sighting.memberMs() > ageMs()) {
             sendWith(sighting.roster()); // a later attempt would have left its mark at that worker
         } else if (isClear && roster < 0) {

@@ -10,7 +10,7 @@ import org.agrona.concurrent.NanoClock;
 
 /** Lets at most one attempt at a request run. Calls without an SDK's invocation id pass by. */
 public final class OnceInvoker implements Invoker {
-    final Lookout lookout;
+    final AttemptLookup lookout;
     final NanoClock clock;
     final Refusals refusals = new Refusals();
 
@@ -20,7 +20,7 @@ public final class OnceInvoker implements Invoker {
     private final ResultForm<InvocationResult> whole;
     private final ResultForm<ResultStream> streamed;
 
-    public OnceInvoker(final Invoker cell, final Lookout lookout, final NanoClock clock) {
+    public OnceInvoker(final Invoker cell, final AttemptLookup lookout, final NanoClock clock) {
         this.lookout = lookout;
         this.clock = clock;
         whole = new ResultForm.Whole(cell);

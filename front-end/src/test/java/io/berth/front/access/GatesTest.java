@@ -3,7 +3,7 @@ package io.berth.front.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.front.http.Gate;
+import io.berth.front.http.Authenticator;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -40,7 +40,7 @@ class GatesTest {
     private AccessKeys keys;
     private Served served;
 
-    private void serve(final Gate gate) throws IOException {
+    private void serve(final Authenticator gate) throws IOException {
         final Routes routes = new Routes();
         final Routes.BlockingHandler who =
                 request ->
@@ -60,7 +60,7 @@ class GatesTest {
 
     private AccessKey serveWithKey() throws IOException {
         keys = AccessKeys.loadOrMake(directory.resolve("access.keys"));
-        serve(new KeyGate(keys, Clock.fixed(NOW, ZoneOffset.UTC)));
+        serve(new KeyAuthenticator(keys, Clock.fixed(NOW, ZoneOffset.UTC)));
         return keys.add("shop");
     }
 
@@ -191,7 +191,7 @@ class GatesTest {
 
     @Test
     void shouldTakeEveryKeyForDefaultWhileThereAreNone() throws IOException {
-        serve(new LoopbackGate());
+        serve(new LoopbackAuthenticator());
         assertEquals(
                 "200 default in eu-west-1",
                 answerTo(signed(AccessKey.random("shop"), 9_999, "lambda")));
@@ -216,7 +216,7 @@ class GatesTest {
     void shouldRefuseForeignHostsAndOriginsWithoutKeys(
             final String host, final String origin, final int closed, final int open)
             throws IOException {
-        serve(new LoopbackGate());
+        serve(new LoopbackAuthenticator());
         final String headers = "Host: " + host + (origin == null ? "" : "\r\nOrigin: " + origin);
         assertEquals(closed, served.ask("POST /closed", "", headers).status());
         assertEquals(open, served.ask("POST /open", "", headers).status());

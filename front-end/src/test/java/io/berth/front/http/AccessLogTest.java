@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.berth.front.access.LoopbackGate;
+import io.berth.front.access.LoopbackAuthenticator;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
@@ -40,7 +40,7 @@ class AccessLogTest {
         served =
                 new Served(
                         routes,
-                        new LoopbackGate(),
+                        new LoopbackAuthenticator(),
                         Served.ROOMY,
                         server -> server.logTo(accessLog));
     }
@@ -102,7 +102,7 @@ class AccessLogTest {
                         new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/"),
                         new InetSocketAddress("127.0.0.1", 1),
                         false,
-                        new LoopbackGate());
+                        new LoopbackAuthenticator());
         request.routeBy(new Routes());
         for (int i = 0; i < AccessLog.MAX_WAITING + 5; i++) {
             accessLog.add(request, Response.empty(200), 0);

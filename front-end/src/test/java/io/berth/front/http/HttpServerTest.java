@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.front.access.LoopbackGate;
+import io.berth.front.access.LoopbackAuthenticator;
 import io.netty.handler.codec.DateFormatter;
 import java.io.IOException;
 import java.util.List;
@@ -60,7 +60,7 @@ class HttpServerTest {
                                         abandoned.countDown();
                                     }
                                 }));
-        served = new Served(routes, new LoopbackGate(), limits);
+        served = new Served(routes, new LoopbackAuthenticator(), limits);
     }
 
     private static <T> CompletableFuture<T> promise(final Queue<CompletableFuture<T>> queue) {

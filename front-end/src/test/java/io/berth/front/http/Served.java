@@ -20,14 +20,14 @@ public final class Served implements AutoCloseable {
     private final List<Peer> peers = new ArrayList<>();
     private final int port;
 
-    public Served(final Routes routes, final Gate gate, final HttpLimits limits)
+    public Served(final Routes routes, final Authenticator gate, final HttpLimits limits)
             throws IOException {
         this(routes, gate, limits, any -> {});
     }
 
     Served(
             final Routes routes,
-            final Gate gate,
+            final Authenticator gate,
             final HttpLimits limits,
             final Consumer<HttpServer> setUp)
             throws IOException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** One tenant, or a peer without one, takes all that it can get, and another is still served. */
 @Timeout(60)
-class TenantIsolationTest implements Gate {
+class TenantIsolationTest implements Authenticator {
     private static final int MIB = 1 << 20;
     private static final String A = "Tenant: a";
     private static final String B = "Tenant: b";

@@ -13,7 +13,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.front.FrontEnd;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKeys;
-import io.berth.front.access.LoopbackGate;
+import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
 import io.berth.metrics.MetricsServer;
 import java.io.ByteArrayInputStream;
@@ -114,7 +114,7 @@ class TlsTest {
         served =
                 new Served(
                         routes,
-                        new LoopbackGate(),
+                        new LoopbackAuthenticator(),
                         Served.ROOMY,
                         server -> server.requireTls(certificate::context));
     }

@@ -9,7 +9,7 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.access.LoopbackGate;
+import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
@@ -63,7 +63,7 @@ class CapacityCheckTest implements Invoker {
                         InvokeOptions.defaults(),
                         any -> true)
                 .addTo(routes);
-        served = new Served(routes, new LoopbackGate(), Served.ROOMY);
+        served = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
     }
 
     @AfterEach

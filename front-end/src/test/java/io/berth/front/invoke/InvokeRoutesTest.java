@@ -13,7 +13,7 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.access.LoopbackGate;
+import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Caller;
 import io.berth.front.http.Json;
@@ -91,7 +91,7 @@ class InvokeRoutesTest {
                         InvokeOptions.defaults(),
                         function -> function.name().equals("f"))
                 .addTo(routes);
-        served = new Served(routes, new LoopbackGate(), Served.ROOMY);
+        served = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
     }
 
     @AfterEach

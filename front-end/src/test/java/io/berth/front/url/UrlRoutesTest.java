@@ -12,8 +12,8 @@ import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.front.cell.FunctionName;
+import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
-import io.berth.front.http.Gate;
 import io.berth.front.http.HttpLimits;
 import io.berth.front.http.Json;
 import io.berth.front.http.Peer;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class UrlRoutesTest implements Invoker, Gate {
+class UrlRoutesTest implements Invoker, Authenticator {
     private static final String URL =
             new FunctionUrl(new FunctionName("a shop", "", "f", "live"), "0".repeat(32)).path();
 

@@ -1,8 +1,8 @@
 package io.berth.cluster;
 
 import io.berth.placement.PlacementCommands;
-import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
+import io.berth.placement.StateMachine;
 import io.berth.wire.Grant;
 import io.berth.wire.KeyFile;
 import io.berth.wire.SessionCredentials;
@@ -53,7 +53,7 @@ public final class NodeUnderTest implements EgressSessions {
      * What stands before a state machine, with a session for each key, numbered from 0. @return
      * whether a message of a session passes.
      */
-    public BiPredicate<Integer, byte[]> access(final PlacementHeart heart, final AccessView view) {
+    public BiPredicate<Integer, byte[]> access(final StateMachine heart, final AccessView view) {
         final AccessControl access =
                 new AccessControl(
                         view, heart, publisher, new PlacementCertifier(KeyFile.of(List.of())));

@@ -6,10 +6,10 @@ import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.front.access.AccessKeys;
-import io.berth.front.access.KeyGate;
-import io.berth.front.access.LoopbackGate;
+import io.berth.front.access.KeyAuthenticator;
+import io.berth.front.access.LoopbackAuthenticator;
+import io.berth.front.http.Authenticator;
 import io.berth.front.http.Connections;
-import io.berth.front.http.Gate;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.Invocation;
 import io.berth.front.invoke.InvokeRoutes;
@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 public final class HttpTarget implements Invoker {
     private static final AccessKeys KEYS =
             new AccessKeys(ScratchFile.write("ID = shop/0123456789abcdef"));
-    private static final List<Gate> GATES =
+    private static final List<Authenticator> GATES =
             List.of(
-                    new LoopbackGate(),
-                    new KeyGate(KEYS, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)));
+                    new LoopbackAuthenticator(),
+                    new KeyAuthenticator(KEYS, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)));
     private static final Routes ROUTES = new Routes(Runnable::run);
 
     /** Larger bodies go to other threads. */
@@ -54,7 +54,7 @@ public final class HttpTarget implements Invoker {
     }
 
     public static void fuzzerTestOneInput(final byte[] input) {
-        for (final Gate gate : GATES) {
+        for (final Authenticator gate : GATES) {
             final List<String> faults =
                     Connections.faultsOf(
                             ROUTES, gate, Arrays.copyOf(input, Math.min(LONGEST, input.length)));

@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
  */
 final class CommandReader {
     private final SandboxSupervisor supervisor;
-    private final Arrivals arrivals;
+    private final PayloadReceiver arrivals;
     private final Bookings bookings;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final StartSandboxDecoder start = new StartSandboxDecoder();
@@ -25,7 +25,9 @@ final class CommandReader {
     private final KeepBookingDecoder keep = new KeepBookingDecoder();
 
     CommandReader(
-            final SandboxSupervisor supervisor, final Arrivals arrivals, final Bookings bookings) {
+            final SandboxSupervisor supervisor,
+            final PayloadReceiver arrivals,
+            final Bookings bookings) {
         this.supervisor = supervisor;
         this.arrivals = arrivals;
         this.bookings = bookings;

@@ -9,12 +9,12 @@ final class ResultIntake {
     private final Registration registration;
 
     private final SandboxSupervisor supervisor;
-    private final Deliveries deliveries;
+    private final ResultSender deliveries;
 
     ResultIntake(
             final Registration registration,
             final SandboxSupervisor supervisor,
-            final Deliveries deliveries) {
+            final ResultSender deliveries) {
         this.registration = registration;
 
         this.supervisor = supervisor;

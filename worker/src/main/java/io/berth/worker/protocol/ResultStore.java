@@ -24,7 +24,7 @@ final class ResultStore {
 
     private static final int TRIES_PER_POLL = 16;
 
-    final Deliveries deliveries;
+    final ResultSender deliveries;
     private final Registration registration;
     private final LoadTracker load;
     private final Downgrade downgrade = new Downgrade(StructureCheck.payload());
@@ -49,7 +49,7 @@ final class ResultStore {
             final LoadTracker load) {
         this.load = load;
         this.registration = registration;
-        deliveries = new Deliveries(registration, runtime, this, random);
+        deliveries = new ResultSender(registration, runtime, this, random);
     }
 
     long bytes() {

@@ -32,7 +32,7 @@ final class RunAdmission {
     /** A power of two. */
     private static final int REMEMBERED_REFUSALS = 1_024;
 
-    final Arrivals arrivals;
+    final PayloadReceiver arrivals;
     private final Registration registration;
     private final PlacementVerifier verifier;
     private final EventSender events;
@@ -72,7 +72,7 @@ final class RunAdmission {
         this.table = table;
         this.supervisor = supervisor;
         this.bookings = bookings;
-        arrivals = new Arrivals(registration, table, supervisor, this, random);
+        arrivals = new PayloadReceiver(registration, table, supervisor, this, random);
     }
 
     void onRun(final long nowNs, final long replyTo, final RunDecoder run, final RunInput input) {

@@ -1,9 +1,9 @@
 package io.berth.worker.repeat;
 
-import io.berth.repeat.Look;
+import io.berth.repeat.AttemptQuery;
+import io.berth.repeat.AttemptStatus;
+import io.berth.repeat.AttemptStatus.Kind;
 import io.berth.repeat.PastRun;
-import io.berth.repeat.Sighting;
-import io.berth.repeat.Sighting.Kind;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
@@ -79,7 +79,7 @@ public final class AttemptLedger implements AttemptGate {
     @Override
     public synchronized void onWelcome(
             final long id, final long cellEpoch, final long registrationEpoch) {
-        final long roster = Look.rosterOf(cellEpoch, registrationEpoch);
+        final long roster = AttemptQuery.rosterOf(cellEpoch, registrationEpoch);
         if (id != workerId || roster < joinedRoster) {
             workerId = id;
             joinedNs = clock.nanoTime();
@@ -97,7 +97,7 @@ public final class AttemptLedger implements AttemptGate {
             final int version) {
         final boolean isBarred = marks.get(request) > attempt;
         if (isBarred || roster < joinedRoster) {
-            return new Sighting(
+            return new AttemptStatus(
                             isBarred ? Kind.BARRED : Kind.SILENT,
                             workerId,
                             joinedRoster,
@@ -168,15 +168,15 @@ public final class AttemptLedger implements AttemptGate {
     public CompletableFuture<byte[]> answer(final byte[] question) {
         try {
             return CompletableFuture.completedFuture(
-                    look(Look.read(new ByteArrayInputStream(question))));
+                    look(AttemptQuery.read(new ByteArrayInputStream(question))));
         } catch (final IOException malformed) {
             return CompletableFuture.failedFuture(malformed);
         }
     }
 
-    private synchronized byte[] look(final Look look) {
+    private synchronized byte[] look(final AttemptQuery look) {
         if (look.workerId() != workerId) {
-            return Sighting.NONE.toBytes(EMPTY); // who was at this address before is meant
+            return AttemptStatus.NONE.toBytes(EMPTY); // who was at this address before is meant
         }
         newestRoster = Math.max(newestRoster, look.roster());
         final OpenRun run = byRequest.get(look.request());
@@ -203,7 +203,7 @@ public final class AttemptLedger implements AttemptGate {
     }
 
     private byte[] sighting(final Kind kind, final byte[] rest) {
-        return new Sighting(kind, workerId, newestRoster, memberMs()).toBytes(rest);
+        return new AttemptStatus(kind, workerId, newestRoster, memberMs()).toBytes(rest);
     }
 
     private long memberMs() {

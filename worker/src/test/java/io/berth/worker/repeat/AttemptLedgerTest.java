@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.repeat.Look;
+import io.berth.repeat.AttemptQuery;
+import io.berth.repeat.AttemptStatus;
+import io.berth.repeat.AttemptStatus.Kind;
 import io.berth.repeat.PastRun;
-import io.berth.repeat.Sighting;
-import io.berth.repeat.Sighting.Kind;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.wire.ResultAttributes;
 import java.io.ByteArrayInputStream;
@@ -97,8 +97,8 @@ class AttemptLedgerTest {
         ledger.onWelcome(WORKER + 1, 0, 7);
         assertEquals(Kind.SILENT, kind(2));
         assertEquals(
-                new Sighting(Kind.SILENT, WORKER + 1, 7, 0),
-                Sighting.ofHeldBack(ResultAttributes.HELD_BACK, ledger.admit(2, 2, 1, 6, 0)));
+                new AttemptStatus(Kind.SILENT, WORKER + 1, 7, 0),
+                AttemptStatus.ofHeldBack(ResultAttributes.HELD_BACK, ledger.admit(2, 2, 1, 6, 0)));
     }
 
     @Test
@@ -121,7 +121,7 @@ class AttemptLedgerTest {
 
     private static boolean isRead(final byte[] bytes) {
         try (InputStream in = new ByteArrayInputStream(bytes)) {
-            Sighting.read(in);
+            AttemptStatus.read(in);
             PastRun.read(in);
             return true;
         } catch (final IOException refused) {
@@ -139,16 +139,16 @@ class AttemptLedgerTest {
 
     private InputStream look(final long request) {
         return new ByteArrayInputStream(
-                ledger.answer(new Look(request, 2, 1_000, WORKER, 5).toBytes()).join());
+                ledger.answer(new AttemptQuery(request, 2, 1_000, WORKER, 5).toBytes()).join());
     }
 
     private Kind kind(final long request) throws IOException {
-        return Sighting.read(look(request)).kind();
+        return AttemptStatus.read(look(request)).kind();
     }
 
     private PastRun past(final long request) throws IOException {
         final InputStream in = look(request);
-        Sighting.read(in);
+        AttemptStatus.read(in);
         return PastRun.read(in);
     }
 }

@@ -1,9 +1,9 @@
 package io.berth.proof.drill;
 
 import io.berth.node.NodeLauncher;
-import io.berth.placement.PlacementHeart;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.StateMachine;
 import io.berth.placement.message.ClientMessages.Placed;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -29,7 +29,7 @@ public final class PoisonedNode {
                         .runUntilSignalled(args));
     }
 
-    private static PlacementHeart heart(final PlacementOutput output) {
+    private static StateMachine heart(final PlacementOutput output) {
         return new PlacementStateMachine(
                 (PlacementOutput)
                         Proxy.newProxyInstance(

@@ -15,7 +15,8 @@ public final class Connections {
     private Connections() {}
 
     /** Sends the bytes and closes. @return the server's own failures, and what it still holds. */
-    public static List<String> faultsOf(final Routes routes, final Gate gate, final byte[] bytes) {
+    public static List<String> faultsOf(
+            final Routes routes, final Authenticator gate, final byte[] bytes) {
         final List<String> faults = new ArrayList<>();
         final HttpLimits limits = new HttpLimits(10, 1 << 20, TimeUnit.HOURS.toNanos(1));
         final Traffic traffic = new Traffic(limits);

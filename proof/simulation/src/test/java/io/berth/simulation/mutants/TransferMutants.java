@@ -14,7 +14,7 @@ final class TransferMutants {
                     ofWorker(
                             "transfer: revokes a token whose payload moves",
                             "42",
-                            "Arrivals",
+                            "PayloadReceiver",
                             "slot != null && slot.isReceiving(token)",
                             "slot != null && token == 0",
                             "loses its placement",
@@ -38,7 +38,7 @@ final class TransferMutants {
                     ofWorker(
                             "transfer: waits for a payload that stands still",
                             "42",
-                            "Arrivals",
+                            "PayloadReceiver",
                             ">= PayloadLimits.STANDSTILL_NS",
                             "< 0",
                             "keeps its slot",
@@ -46,7 +46,7 @@ final class TransferMutants {
                     ofWorker(
                             "transfer: begins with a part of the payload",
                             "22",
-                            "Arrivals",
+                            "PayloadReceiver",
                             "if (arrival.isWhole()) {",
                             "if (fresh > 0) {",
                             "payload that is not whole",
@@ -54,7 +54,7 @@ final class TransferMutants {
                     ofWorker(
                             "transfer: forgets a payload that was cut",
                             "42",
-                            "Arrivals",
+                            "PayloadReceiver",
                             "memory.resume(slot.arrival);",
                             "",
                             "begins anew",
@@ -94,7 +94,7 @@ final class TransferMutants {
                     ofWorker(
                             "transfer: ends a stream without its last part",
                             "43",
-                            "Deliveries",
+                            "ResultSender",
                             "delivery.append(result.body);",
                             "",
                             "not its own",
@@ -102,7 +102,7 @@ final class TransferMutants {
                     ofWorker(
                             "transfer: drops a stream that is still being read",
                             "43",
-                            "Deliveries",
+                            "ResultSender",
                             "results.renew(nowNs, delivery.end);",
                             "",
                             "ends UNKNOWN",

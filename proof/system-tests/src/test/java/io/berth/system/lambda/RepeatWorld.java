@@ -11,9 +11,9 @@ import io.berth.client.protocol.EndReason;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.invoke.Invocation;
 import io.berth.front.invoke.Invoker;
-import io.berth.front.repeat.Lookout;
+import io.berth.front.repeat.AttemptLookup;
 import io.berth.front.repeat.OnceInvoker;
-import io.berth.repeat.Look;
+import io.berth.repeat.AttemptQuery;
 import io.berth.repeat.Search;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.PlacementKind;
@@ -34,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The real ledgers and front ends, with every message between them a step that a test may delay.
  */
-final class RepeatWorld implements Invoker, Lookout {
+final class RepeatWorld implements Invoker, AttemptLookup {
     private static final FunctionName FUNCTION =
             new FunctionName("default", "us-east-1", "f", null);
     static final byte[] RESULT = "done".getBytes(UTF_8);
@@ -185,9 +185,9 @@ final class RepeatWorld implements Invoker, Lookout {
         nowNs += TimeUnit.MILLISECONDS.toNanos(afterMs);
         final CompletableFuture<Answer> answer = new CompletableFuture<>();
         final long only = question.workerId();
-        final Look look =
-                new Look(
-                        Look.requestOf(question.tenant(), question.request()),
+        final AttemptQuery look =
+                new AttemptQuery(
+                        AttemptQuery.requestOf(question.tenant(), question.request()),
                         question.attempt(),
                         question.reachMs(),
                         0,
@@ -205,7 +205,7 @@ final class RepeatWorld implements Invoker, Lookout {
 
     private void askNext(
             final List<Long> asked,
-            final Look look,
+            final AttemptQuery look,
             final Search search,
             final CompletableFuture<Answer> answer) {
         if (asked.isEmpty()) {
@@ -220,7 +220,7 @@ final class RepeatWorld implements Invoker, Lookout {
                         : () -> askNext(asked, look, search, answer));
     }
 
-    private Answer ask(final Look look) {
+    private Answer ask(final AttemptQuery look) {
         if (!workers.containsKey(look.workerId()) || random.nextInt(100) < silentPercent) {
             return Answer.NONE;
         }

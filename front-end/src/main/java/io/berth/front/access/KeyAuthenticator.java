@@ -1,7 +1,7 @@
 package io.berth.front.access;
 
+import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
-import io.berth.front.http.Gate;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Shares;
@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Where access keys are set: a request is of the tenant whose key has signed it. */
-public final class KeyGate implements Gate {
+public final class KeyAuthenticator implements Authenticator {
     private static final Duration MOST_SKEW = Duration.ofMinutes(5);
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -25,7 +25,7 @@ public final class KeyGate implements Gate {
     private final AccessKeys keys;
     private final Clock clock;
 
-    public KeyGate(final AccessKeys keys, final Clock clock) {
+    public KeyAuthenticator(final AccessKeys keys, final Clock clock) {
         this.keys = keys;
         this.clock = clock;
     }

@@ -18,7 +18,7 @@ import java.security.NoSuchAlgorithmException;
  * @param workerId who is asked.
  * @param roster that the asker has, see {@link #rosterOf}.
  */
-public record Look(long request, int attempt, long reachMs, long workerId, long roster) {
+public record AttemptQuery(long request, int attempt, long reachMs, long workerId, long roster) {
     /** At the control services of nodes and workers. */
     public static final String PATH = "/attempts";
 
@@ -44,8 +44,8 @@ public record Look(long request, int attempt, long reachMs, long workerId, long 
     }
 
     /** The same question for this worker. */
-    public Look to(final long worker) {
-        return new Look(request, attempt, reachMs, worker, roster);
+    public AttemptQuery to(final long worker) {
+        return new AttemptQuery(request, attempt, reachMs, worker, roster);
     }
 
     public byte[] toBytes() {
@@ -61,10 +61,11 @@ public record Look(long request, int attempt, long reachMs, long workerId, long 
     /**
      * @throws IOException where the bytes are no look.
      */
-    public static Look read(final InputStream bytes) throws IOException {
+    public static AttemptQuery read(final InputStream bytes) throws IOException {
         final DataInputStream in = new DataInputStream(bytes);
-        final Look look =
-                new Look(in.readLong(), in.readInt(), in.readLong(), in.readLong(), in.readLong());
+        final AttemptQuery look =
+                new AttemptQuery(
+                        in.readLong(), in.readInt(), in.readLong(), in.readLong(), in.readLong());
         if (look.request < 0 || look.attempt < 1 || look.reachMs < 0) {
             throw new IOException("a look has a number out of range");
         }

@@ -1,7 +1,7 @@
 package io.berth.front.access;
 
+import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
-import io.berth.front.http.Gate;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * that a browser on this host shows is not, whether it asks across origins or has pointed a name of
  * its own at loopback.
  */
-public final class LoopbackGate implements Gate {
+public final class LoopbackAuthenticator implements Authenticator {
     /** The tenant of every request. */
     public static final String TENANT = "default";
 

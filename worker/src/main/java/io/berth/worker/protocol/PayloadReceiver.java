@@ -15,7 +15,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * RunAdmission} as if it had just come in one message. All that a moving transfer does to its slot
  * is to delay a revoke, as a slow network might.
  */
-final class Arrivals {
+final class PayloadReceiver {
     /** When memory was lacking it is looked for again after this, or when a transfer is over. */
     private static final long RETRY_NS = 500_000_000L;
 
@@ -33,7 +33,7 @@ final class Arrivals {
     private long fullNs;
     private boolean isPressed;
 
-    Arrivals(
+    PayloadReceiver(
             final Registration registration,
             final HeldSandboxes table,
             final SandboxSupervisor supervisor,

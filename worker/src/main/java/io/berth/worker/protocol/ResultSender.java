@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Results that leave in chunks (rules 42 and 43): streams, and whole ones too long for a message.
  * The end of the run is told only when the caller has confirmed the last byte.
  */
-final class Deliveries {
+final class ResultSender {
     /** Small messages have their turn after so many chunks. */
     private static final int CHUNKS_PER_POLL = 2;
 
@@ -47,7 +47,7 @@ final class Deliveries {
     private int turn;
     private boolean isPressed;
 
-    Deliveries(
+    ResultSender(
             final Registration registration,
             final SandboxRuntime runtime,
             final ResultStore results,

@@ -3,13 +3,13 @@ package io.berth.front.repeat;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.front.http.TenantPool;
-import io.berth.repeat.Look;
+import io.berth.repeat.AttemptQuery;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Looks by way of a node, and stays with the one that has answered last. */
-public final class NodeLookout implements Lookout {
+public final class NodeAttemptLookup implements AttemptLookup {
     private static final int THREADS = 16;
     private static final int LIMIT_MS = 6_000;
     private static final int MAX_WAITING = 1 << 16;
@@ -18,7 +18,7 @@ public final class NodeLookout implements Lookout {
     private final TenantPool threads = new TenantPool("berth-front-look", THREADS, MAX_WAITING);
 
     /** Has threads only while it is used. */
-    public NodeLookout(final AnyNode nodes) {
+    public NodeAttemptLookup(final AnyNode nodes) {
         this.nodes = nodes;
     }
 
@@ -36,7 +36,7 @@ public final class NodeLookout implements Lookout {
     private Answer ask(final Question question) {
         final String request =
                 ControlChannel.request(
-                        Look.PATH,
+                        AttemptQuery.PATH,
                         "tenant",
                         question.tenant(),
                         "request",

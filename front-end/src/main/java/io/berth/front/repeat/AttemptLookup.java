@@ -1,13 +1,13 @@
 package io.berth.front.repeat;
 
+import io.berth.repeat.AttemptStatus;
 import io.berth.repeat.PastRun;
-import io.berth.repeat.Sighting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 
 /** Looks for other attempts at a request. Does not block. */
-public interface Lookout {
+public interface AttemptLookup {
     /**
      * @param request its name within the tenant.
      * @param reachMs how long ago another attempt may have ended.
@@ -18,16 +18,17 @@ public interface Lookout {
     /**
      * @param run null unless it has ENDED.
      */
-    record Answer(Sighting sighting, PastRun run) {
-        public static final Answer NONE = new Answer(Sighting.NONE, null);
+    record Answer(AttemptStatus sighting, PastRun run) {
+        public static final Answer NONE = new Answer(AttemptStatus.NONE, null);
 
         /**
          * @throws IOException where it is not whole.
          */
         public static Answer read(final InputStream in) throws IOException {
-            final Sighting sighting = Sighting.read(in);
+            final AttemptStatus sighting = AttemptStatus.read(in);
             return new Answer(
-                    sighting, sighting.kind() == Sighting.Kind.ENDED ? PastRun.read(in) : null);
+                    sighting,
+                    sighting.kind() == AttemptStatus.Kind.ENDED ? PastRun.read(in) : null);
         }
     }
 

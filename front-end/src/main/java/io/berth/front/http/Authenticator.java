@@ -1,7 +1,7 @@
 package io.berth.front.http;
 
 /** Decides who is let in. It refuses with a {@link LambdaError}. Asked from any thread. */
-public interface Gate {
+public interface Authenticator {
     /**
      * Looks at the head of every request, before memory is spent on its body.
      *

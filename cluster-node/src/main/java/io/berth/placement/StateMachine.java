@@ -9,7 +9,7 @@ import io.berth.placement.view.CallJournal;
  * The state machine as the clustered service sees it: commands in, a snapshot out and in, and what
  * to publish of it.
  */
-public interface PlacementHeart {
+public interface StateMachine {
     PlacementCommands commands();
 
     /**

@@ -8,13 +8,14 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * What a {@link Look} has found, at one worker or at all. After ENDED comes a {@link PastRun}.
+ * What a {@link AttemptQuery} has found, at one worker or at all. After ENDED comes a {@link
+ * PastRun}.
  *
  * @param workerId where the run was found.
  * @param roster the newest that is known.
  * @param memberMs for how long the worker has been in the cell; of all, the longest.
  */
-public record Sighting(Kind kind, long workerId, long roster, long memberMs) {
+public record AttemptStatus(Kind kind, long workerId, long roster, long memberMs) {
     /** Of several answers the last in this order counts. Its place is its code. */
     public enum Kind {
         /** No attempt has begun, and none before the one that looks ever will. */
@@ -31,7 +32,7 @@ public record Sighting(Kind kind, long workerId, long roster, long memberMs) {
         ENDED
     }
 
-    public static final Sighting NONE = new Sighting(Kind.SILENT, 0, 0, 0);
+    public static final AttemptStatus NONE = new AttemptStatus(Kind.SILENT, 0, 0, 0);
 
     /** Whether an attempt has begun. */
     public boolean isRun() {
@@ -54,13 +55,13 @@ public record Sighting(Kind kind, long workerId, long roster, long memberMs) {
     /**
      * @throws IOException where the bytes are no sighting.
      */
-    public static Sighting read(final InputStream bytes) throws IOException {
+    public static AttemptStatus read(final InputStream bytes) throws IOException {
         final DataInputStream in = new DataInputStream(bytes);
         final int kind = in.readUnsignedByte();
         if (kind >= Kind.values().length) {
             throw new IOException("a sighting of the unknown kind " + kind);
         }
-        return new Sighting(Kind.values()[kind], in.readLong(), in.readLong(), in.readLong());
+        return new AttemptStatus(Kind.values()[kind], in.readLong(), in.readLong(), in.readLong());
     }
 
     /**
@@ -68,7 +69,7 @@ public record Sighting(Kind kind, long workerId, long roster, long memberMs) {
      *
      * @return null: this is the end of a real run.
      */
-    public static Sighting ofHeldBack(final ResultAttributes attributes, final byte[] body) {
+    public static AttemptStatus ofHeldBack(final ResultAttributes attributes, final byte[] body) {
         try {
             return attributes.isHeldBack() ? read(new ByteArrayInputStream(body)) : null;
         } catch (final IOException malformed) {
