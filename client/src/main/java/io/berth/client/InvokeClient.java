@@ -42,7 +42,7 @@ public final class InvokeClient implements AutoCloseable {
     private static final long PRESSED_WAIT_NS = 200_000L;
 
     /** So often it is then looked again whether more has come, before calls are seen to. */
-    private static final int MOST_ROUNDS = 32;
+    private static final int MAX_ROUNDS = 32;
 
     private final InvokeClientContext ctx;
     private final SystemNanoClock clock = SystemNanoClock.INSTANCE;
@@ -269,7 +269,7 @@ public final class InvokeClient implements AutoCloseable {
         int work = receiveOnce();
         if (nowNs - lastNs >= PAUSE_NS) {
             int received = work;
-            for (int i = 1; i < MOST_ROUNDS && received > 0 && !aeron.isClosed(); i++) {
+            for (int i = 1; i < MAX_ROUNDS && received > 0 && !aeron.isClosed(); i++) {
                 received = receiveOnce();
                 work += received;
             }

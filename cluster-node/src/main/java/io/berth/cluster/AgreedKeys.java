@@ -18,7 +18,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * node to node and are no part of the state. One thread, the service's.
  */
 final class AgreedKeys {
-    private static final int MOST_NODES = 12;
+    private static final int MAX_NODES = 12;
 
     private final AccessView view;
     private final StateMachine heart;
@@ -84,7 +84,7 @@ final class AgreedKeys {
                                         .filter(grant -> grant.role() == KeyRole.NODE)
                                         .map(Grant::key))
                         .distinct()
-                        .limit(MOST_NODES)
+                        .limit(MAX_NODES)
                         .toList();
         publisher.tell(
                 sessionId,

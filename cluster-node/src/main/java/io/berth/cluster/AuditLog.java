@@ -62,8 +62,8 @@ public final class AuditLog {
                         .sorted(Comparator.comparingLong(AuditEntry::number).reversed())
                         .toList();
         return new AuditPage(
-                found.subList(0, Math.min(found.size(), AuditPage.MOST_ENTRIES)),
-                found.size() > AuditPage.MOST_ENTRIES,
+                found.subList(0, Math.min(found.size(), AuditPage.MAX_ENTRIES)),
+                found.size() > AuditPage.MAX_ENTRIES,
                 kept.stream().anyMatch(one -> one.followsGap() && one.entry().timeMs() >= sinceMs));
     }
 

@@ -14,5 +14,5 @@ public record AuditPage(List<AuditEntry> entries, boolean hasMore, boolean hasDr
     public static final String PATH = "/audit";
 
     /** The most entries on one page. */
-    public static final int MOST_ENTRIES = 1_000;
+    public static final int MAX_ENTRIES = 1_000;
 }

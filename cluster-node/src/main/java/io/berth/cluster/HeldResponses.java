@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
  */
 final class HeldResponses {
     /** Beyond this the oldest response is dropped, and its sender retries. */
-    static final int MOST_HELD = 16_384;
+    static final int MAX_HELD = 16_384;
 
     /** An encoded response, and the newest schema version that it may be sent in. */
     record Response(long position, long sessionId, byte[] message, int version) {}
@@ -27,7 +27,7 @@ final class HeldResponses {
         if (held.isEmpty() && durability.lastChange() <= durability.onMajority()) {
             return false;
         }
-        if (held.size() == MOST_HELD) {
+        if (held.size() == MAX_HELD) {
             held.remove();
         }
         final byte[] message = new byte[length];

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * messages tell. No part of the state: no decision depends on it. One thread, the service's.
  */
 final class SessionRoster {
-    private static final int MOST_HOSTS = 12;
+    private static final int MAX_HOSTS = 12;
     private static final Pattern HOST =
             Pattern.compile("[?|]endpoint=([0-9A-Za-z.:%\\[\\]_-]{1,64}):\\d+(\\||$)");
 
@@ -141,7 +141,7 @@ final class SessionRoster {
         final List<Map.Entry<String, int[]>> hosts =
                 usesOfHosts.entrySet().stream()
                         .sorted(Comparator.comparingInt(host -> -sum(host.getValue())))
-                        .limit(MOST_HOSTS)
+                        .limit(MAX_HOSTS)
                         .toList();
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Outbox.MAX_MESSAGE_LENGTH]);
         final SessionUseEncoder message =

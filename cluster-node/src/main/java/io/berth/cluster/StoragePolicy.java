@@ -17,14 +17,14 @@ public record StoragePolicy(long snapshotLogBytes, long snapshotIntervalNs, long
     public static final StoragePolicy DEFAULT =
             new StoragePolicy(256L << 20, TimeUnit.HOURS.toNanos(6), 2L << 30);
 
-    private static final long MOST_BYTES = 1L << 40;
+    private static final long MAX_BYTES = 1L << 40;
 
     boolean isValid() {
         return snapshotLogBytes >= 1 << 20
-                && snapshotLogBytes <= MOST_BYTES
+                && snapshotLogBytes <= MAX_BYTES
                 && snapshotIntervalNs >= TimeUnit.MINUTES.toNanos(1)
                 && snapshotIntervalNs <= TimeUnit.HOURS.toNanos(168)
                 && keptLogBytes >= 0
-                && keptLogBytes <= MOST_BYTES;
+                && keptLogBytes <= MAX_BYTES;
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class NodeMonitor implements Monitored {
     /** Of the log that is committed and not applied: some 10,000 entries. */
-    static final long MOST_LAG_BYTES = 1 << 20;
+    static final long MAX_LAG_BYTES = 1 << 20;
 
     private static final long READY_STILL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long LIVE_STILL_NS = TimeUnit.SECONDS.toNanos(60);
@@ -108,7 +108,7 @@ final class NodeMonitor implements Monitored {
             return "its state machine is not applying the Raft log";
         }
         final long lag = status.commitPosition() - position;
-        return lag > MOST_LAG_BYTES ? "it lags by " + lag + " bytes of the Raft log" : null;
+        return lag > MAX_LAG_BYTES ? "it lags by " + lag + " bytes of the Raft log" : null;
     }
 
     /**

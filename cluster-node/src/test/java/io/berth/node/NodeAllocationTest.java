@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class NodeAllocationTest {
     private static final int SECONDS = 3;
-    private static final long MOST_BYTES_PER_SECOND = 40_000;
+    private static final long MAX_BYTES_PER_SECOND = 40_000;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -46,7 +46,7 @@ class NodeAllocationTest {
                     (thread, bytes) -> {
                         final long perSecond = (bytes - before.getOrDefault(thread, 0L)) / SECONDS;
                         assertTrue(
-                                perSecond < MOST_BYTES_PER_SECOND,
+                                perSecond < MAX_BYTES_PER_SECOND,
                                 thread + " allocates " + perSecond + " bytes a second");
                     });
         }

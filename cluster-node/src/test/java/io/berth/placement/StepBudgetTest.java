@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** What one entry does is bounded by counts, and all of it is done in the end (rule 34). */
 class StepBudgetTest {
     /** Of all parts of an entry, each of which may overdraw by one thing of at most 34 steps. */
-    private static final int MOST_STEPS =
+    private static final int MAX_STEPS =
             StepBudget.DUE
                     + StepBudget.SWEEPS_BEFORE
                     + StepBudget.COMMAND
@@ -101,7 +101,7 @@ class StepBudgetTest {
     /** Checks the entry since the last call. */
     private void checkEntry() {
         final long taken = cell.machine.core.steps.taken() - before;
-        assertTrue(taken <= MOST_STEPS, taken + " steps in one entry");
+        assertTrue(taken <= MAX_STEPS, taken + " steps in one entry");
         before = cell.machine.core.steps.taken();
     }
 

@@ -25,7 +25,7 @@ class WorkerLoadTest {
     private static final int RUNS = 500;
 
     /** The sweep runs before and after the command of an entry. */
-    private static final int MOST_IN_ONE_ENTRY =
+    private static final int MAX_IN_ONE_ENTRY =
             StepBudget.SWEEPS_BEFORE + StepBudget.SWEEPS_AFTER + 2;
 
     private final Cell cell = Cell.started();
@@ -70,7 +70,7 @@ class WorkerLoadTest {
             final int now = cell.machine.state().sandboxes.size();
             final int swept = left - now;
             assertTrue(swept > 0, "every entry gets on with it");
-            assertTrue(swept <= MOST_IN_ONE_ENTRY, swept + " sandboxes in one entry");
+            assertTrue(swept <= MAX_IN_ONE_ENTRY, swept + " sandboxes in one entry");
             assertEquals(swept, cell.out.all("ended").size(), "each owner is told with its step");
             assertEquals(now, cell.machine.state().cell.get(CellTable.IN_FLIGHT));
             cell.out.clear();
@@ -80,7 +80,7 @@ class WorkerLoadTest {
             cell.machine.timerFired(cell.nowNs, 0);
             cell.check();
         }
-        assertTrue(entries >= RUNS / MOST_IN_ONE_ENTRY, entries + " entries");
+        assertTrue(entries >= RUNS / MAX_IN_ONE_ENTRY, entries + " entries");
         cell.pass(100);
         assertEquals(0, cell.machine.state().workers.size(), "nothing of it remains");
         assertEquals(0, cell.machine.state().commands.size(), "nor of its commands");

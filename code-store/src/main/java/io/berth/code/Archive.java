@@ -25,13 +25,13 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 /** A zip or jar that is within the limits and safe to unpack. Its file must stay as it is. */
 public final class Archive {
     /** Of the zip. */
-    public static final long MOST_BYTES = 50L << 20;
+    public static final long MAX_BYTES = 50L << 20;
 
     /** Of its files together. */
-    public static final long MOST_UNPACKED_BYTES = 250L << 20;
+    public static final long MAX_UNPACKED_BYTES = 250L << 20;
 
     /** Files, links and directories. */
-    public static final int MOST_ENTRIES = 100_000;
+    public static final int MAX_ENTRIES = 100_000;
 
     /** What {@link FunctionRuntime#PROVIDED} runs. */
     public static final String BOOTSTRAP = "bootstrap";
@@ -186,20 +186,20 @@ public final class Archive {
     }
 
     static void checkZipped(final long bytes) {
-        if (bytes > MOST_BYTES) {
-            throw new BadCode.TooLarge((MOST_BYTES >> 20) + " MB when zipped");
+        if (bytes > MAX_BYTES) {
+            throw new BadCode.TooLarge((MAX_BYTES >> 20) + " MB when zipped");
         }
     }
 
     static void checkUnpacked(final long bytes) {
-        if (bytes < 0 || bytes > MOST_UNPACKED_BYTES) {
-            throw new BadCode.TooLarge((MOST_UNPACKED_BYTES >> 20) + " MB when unpacked");
+        if (bytes < 0 || bytes > MAX_UNPACKED_BYTES) {
+            throw new BadCode.TooLarge((MAX_UNPACKED_BYTES >> 20) + " MB when unpacked");
         }
     }
 
     static void checkEntries(final int entries) {
-        if (entries > MOST_ENTRIES) {
-            throw new BadCode.TooLarge(MOST_ENTRIES + " files and directories");
+        if (entries > MAX_ENTRIES) {
+            throw new BadCode.TooLarge(MAX_ENTRIES + " files and directories");
         }
     }
 }

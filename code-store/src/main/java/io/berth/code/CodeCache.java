@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * is not trusted, but deleted at the first use. Any thread.
  */
 public final class CodeCache {
-    private static final int MOST_MANIFESTS = 256;
+    private static final int MAX_MANIFESTS = 256;
     private static final Pattern OURS = Pattern.compile("code-[0-9a-f-]{36}(\\.zip)?");
 
     private final Path directory;
@@ -155,7 +155,7 @@ public final class CodeCache {
         final CompletableFuture<Manifest> known;
         synchronized (this) {
             known = manifests.computeIfAbsent(key, absent -> fresh);
-            if (manifests.size() > MOST_MANIFESTS) {
+            if (manifests.size() > MAX_MANIFESTS) {
                 manifests.remove(manifests.keySet().iterator().next());
             }
         }

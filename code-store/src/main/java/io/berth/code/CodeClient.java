@@ -70,9 +70,9 @@ public final class CodeClient implements CodeSource {
 
     /** Stores a document, and returns its digest. Nodes keep it while their state names it. */
     public String put(final String tenant, final byte[] document) throws IOException {
-        if (document.length > Manifest.MOST_BYTES) {
+        if (document.length > Manifest.MAX_BYTES) {
             throw new BadCode(
-                    "the settings of a function must be at most " + Manifest.MOST_BYTES + " bytes");
+                    "the settings of a function must be at most " + Manifest.MAX_BYTES + " bytes");
         }
         final CodeKey code = new CodeKey(tenant, Sha256.of(document));
         new MajorityUpload(
@@ -103,7 +103,7 @@ public final class CodeClient implements CodeSource {
                 code,
                 node -> {
                     final ByteArrayOutputStream out = new ByteArrayOutputStream();
-                    copy(node, code, out, Manifest.MOST_BYTES);
+                    copy(node, code, out, Manifest.MAX_BYTES);
                     return out.toByteArray();
                 });
     }
@@ -116,7 +116,7 @@ public final class CodeClient implements CodeSource {
                 code,
                 node -> {
                     try (OutputStream out = new LocalFile(file)) {
-                        copy(node, code, out, Archive.MOST_BYTES);
+                        copy(node, code, out, Archive.MAX_BYTES);
                     }
                     return file;
                 });

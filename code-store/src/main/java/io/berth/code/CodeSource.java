@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /** Where code can be had. What it gives has the digest that was asked for. Any thread. */
 public interface CodeSource {
-    /** A document of at most {@link Manifest#MOST_BYTES}. */
+    /** A document of at most {@link Manifest#MAX_BYTES}. */
     byte[] get(String tenant, String digest) throws IOException;
 
     /**

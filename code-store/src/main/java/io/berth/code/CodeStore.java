@@ -44,7 +44,7 @@ public final class CodeStore {
 
     private static final long UPLOAD_SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final int MOST_UPLOADS = 256;
+    private static final int MAX_UPLOADS = 256;
 
     /** What a file counts at least, which also bounds their number, and so the heap. */
     private static final long LEAST_BYTES = 32 << 10;
@@ -196,7 +196,7 @@ public final class CodeStore {
     /** Returns a manifest or another document; throws if it is missing, too long or damaged. */
     public byte[] readDocument(final CodeKey key) throws IOException {
         try (InputStream in = Files.newInputStream(directory.resolve(key.fileName()))) {
-            final byte[] bytes = in.readNBytes(Manifest.MOST_BYTES);
+            final byte[] bytes = in.readNBytes(Manifest.MAX_BYTES);
             if (!Sha256.of(bytes).equals(key.digest())) {
                 throw new IOException(key + " is not an intact document");
             }
@@ -262,7 +262,7 @@ public final class CodeStore {
         final Stored stored = use(root);
         if (stored != null && stored.names == null && check(stored)) {
             stored.names =
-                    stored.length > Manifest.MOST_BYTES
+                    stored.length > Manifest.MAX_BYTES
                             ? List.of()
                             : Manifest.archiveIn(Files.readAllBytes(stored.path)).stream()
                                     .map(archive -> new CodeKey(root.tenant(), archive))
@@ -388,10 +388,10 @@ public final class CodeStore {
     }
 
     private synchronized long begin(final CodeKey key, final long length) throws IOException {
-        if (uploads.size() == MOST_UPLOADS) {
+        if (uploads.size() == MAX_UPLOADS) {
             throw new ControlException(
                     ControlException.BUSY,
-                    "it accepts at most " + MOST_UPLOADS + " uploads at a time");
+                    "it accepts at most " + MAX_UPLOADS + " uploads at a time");
         }
         makeRoom(length);
         if (!Files.isDirectory(directory)) {

@@ -35,10 +35,10 @@ public record Manifest(
         Map<String, String> environment,
         Map<String, String> attributes) {
     /** Of a manifest, and of any other document in the store. */
-    public static final int MOST_BYTES = 256 << 10;
+    public static final int MAX_BYTES = 256 << 10;
 
-    private static final int MOST_ENVIRONMENT_BYTES = 32 << 10;
-    private static final int MOST_HANDLER_LENGTH = 256;
+    private static final int MAX_ENVIRONMENT_BYTES = 32 << 10;
+    private static final int MAX_HANDLER_LENGTH = 256;
     private static final String VARIABLE = "environment.";
     private static final String ATTRIBUTE = "attributes.";
 
@@ -53,10 +53,10 @@ public record Manifest(
         if (!NameText.isPossible(tenant) || runtime == null || !Sha256.isDigest(archive)) {
             throw new BadCode("a manifest needs a tenant, a runtime and the digest of an archive");
         }
-        if (handler.length() > MOST_HANDLER_LENGTH
+        if (handler.length() > MAX_HANDLER_LENGTH
                 || handler.chars().anyMatch(Character::isISOControl)) {
             throw new BadCode(
-                    "a handler is one line of at most " + MOST_HANDLER_LENGTH + " characters");
+                    "a handler is one line of at most " + MAX_HANDLER_LENGTH + " characters");
         }
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
         attributes = Collections.unmodifiableMap(new TreeMap<>(attributes));
@@ -89,10 +89,10 @@ public record Manifest(
                             .getBytes(StandardCharsets.UTF_8)
                             .length;
         }
-        if (bytes > MOST_ENVIRONMENT_BYTES) {
+        if (bytes > MAX_ENVIRONMENT_BYTES) {
             throw new BadCode(
                     "an environment has at most "
-                            + MOST_ENVIRONMENT_BYTES
+                            + MAX_ENVIRONMENT_BYTES
                             + " bytes, not "
                             + bytes
                             + ": put the rest into a file of the code");

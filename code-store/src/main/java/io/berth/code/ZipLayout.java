@@ -22,14 +22,14 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * Where the entries of a zip go when it is unpacked, so that nothing leads out of its directory.
  */
 final class ZipLayout {
-    private static final int MOST_PATH_BYTES = 1_024;
-    private static final int MOST_NAME_BYTES = 255;
+    private static final int MAX_PATH_BYTES = 1_024;
+    private static final int MAX_NAME_BYTES = 255;
     private static final int BLOCK = 4_096;
 
     /**
      * Of all paths together, which are in the heap: one entry can imply hundreds of directories.
      */
-    private static final int MOST_TEXT_BYTES = 16 << 20;
+    private static final int MAX_TEXT_BYTES = 16 << 20;
 
     final SortedMap<String, ZipArchiveEntry> files = new TreeMap<>();
 
@@ -99,7 +99,7 @@ final class ZipLayout {
                                 target(
                                         name,
                                         parts.size() - 1,
-                                        decode(in.readNBytes(MOST_PATH_BYTES + 1)))));
+                                        decode(in.readNBytes(MAX_PATH_BYTES + 1)))));
             }
         } else {
             Archive.checkUnpacked(entry.getSize());
@@ -118,8 +118,8 @@ final class ZipLayout {
 
     private String counted(final String path) {
         textBytes += length(path);
-        if (textBytes > MOST_TEXT_BYTES) {
-            throw new BadCode.TooLarge((MOST_TEXT_BYTES >> 20) + " MB in all its paths");
+        if (textBytes > MAX_TEXT_BYTES) {
+            throw new BadCode.TooLarge((MAX_TEXT_BYTES >> 20) + " MB in all its paths");
         }
         return path;
     }
@@ -149,11 +149,11 @@ final class ZipLayout {
                         .filter(part -> !part.isEmpty() && !part.equals("."))
                         .toList();
         if (path.indexOf('\0') >= 0
-                || length(path) > MOST_PATH_BYTES
-                || parts.stream().anyMatch(part -> length(part) > MOST_NAME_BYTES)) {
+                || length(path) > MAX_PATH_BYTES
+                || parts.stream().anyMatch(part -> length(part) > MAX_NAME_BYTES)) {
             throw new BadCode(
                     "a path in the code has at most %d bytes, %d in one name, and no zero, unlike '%.80s'"
-                            .formatted(MOST_PATH_BYTES, MOST_NAME_BYTES, path));
+                            .formatted(MAX_PATH_BYTES, MAX_NAME_BYTES, path));
         }
         return parts;
     }

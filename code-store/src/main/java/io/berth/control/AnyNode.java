@@ -24,7 +24,7 @@ public final class AnyNode {
      */
     public byte[] ask(final String request, final byte[] body, final int limitMs)
             throws IOException {
-        return ask(request, body, limitMs, in -> in.readNBytes(ControlJson.MOST_BYTES));
+        return ask(request, body, limitMs, in -> in.readNBytes(ControlJson.MAX_BYTES));
     }
 
     /** Reads a response. If that fails, the next node is asked. */

@@ -20,7 +20,7 @@ public final class ControlGate {
     public static final String PURPOSE = "control";
 
     /** Of the body of a request. */
-    public static final int MOST_BODY_BYTES = 1 << 20;
+    public static final int MAX_BODY_BYTES = 1 << 20;
 
     /** Header of every request: a public key, or {@link #NO_KEY}. */
     static final String KEY = "Berth-Key";
@@ -83,7 +83,7 @@ public final class ControlGate {
         if (digest == null) {
             return new byte[0];
         }
-        final byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES);
+        final byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES);
         if (!Sha256.of(body).equals(digest)) {
             throw new IOException("the body was changed in transit, or is larger than 1 MiB");
         }

@@ -13,7 +13,7 @@ import java.io.IOException;
  */
 public final class ControlJson {
     /** Of one answer: a page of logs, in which a character may take six. */
-    public static final int MOST_BYTES = 12 << 20;
+    public static final int MAX_BYTES = 12 << 20;
 
     private static final ObjectMapper JSON =
             new ObjectMapper()

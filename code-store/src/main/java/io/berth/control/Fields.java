@@ -12,14 +12,14 @@ import java.util.TreeMap;
 
 /** Named values in the format of {@link Properties}: answers of the control service, manifests. */
 public final class Fields {
-    private static final int MOST_BYTES = 256 << 10;
+    private static final int MAX_BYTES = 256 << 10;
 
     private final Properties values = new Properties();
 
     public static Fields read(final InputStream in) throws IOException {
-        final byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-        if (bytes.length > MOST_BYTES) {
-            throw new IOException("the message is larger than " + MOST_BYTES + " bytes");
+        final byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
+            throw new IOException("the message is larger than " + MAX_BYTES + " bytes");
         }
         final Fields fields = new Fields();
         try {

@@ -174,9 +174,9 @@ class ArchiveTest {
             assertEquals(
                     BadCode.class,
                     assertThrows(BadCode.class, () -> Archive.of(sparse)).getClass());
-            file.setLength(Archive.MOST_BYTES + 1);
+            file.setLength(Archive.MAX_BYTES + 1);
             assertThrows(BadCode.TooLarge.class, () -> Archive.of(sparse));
-            file.setLength(Archive.MOST_UNPACKED_BYTES + 1);
+            file.setLength(Archive.MAX_UNPACKED_BYTES + 1);
             assertThrows(BadCode.TooLarge.class, () -> new SourceTree(dir));
         }
         final Path deep =

@@ -6,7 +6,7 @@ package io.berth.transport;
  */
 public final class Backoff {
     /** Most tries that are left out in a row. */
-    static final int MOST_SKIPS = 255;
+    static final int MAX_SKIPS = 255;
 
     private int penalty;
     private int skips;
@@ -25,7 +25,7 @@ public final class Backoff {
     }
 
     public void inVain() {
-        penalty = Math.min(2 * penalty + 1, MOST_SKIPS);
+        penalty = Math.min(2 * penalty + 1, MAX_SKIPS);
         skips = penalty;
     }
 }

@@ -35,7 +35,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class DatagramReceiver {
     /** Senders that are remembered; when there are more, all are forgotten. */
-    private static final int MOST_SENDERS = 4_096;
+    private static final int MAX_SENDERS = 4_096;
 
     /** What the kernel may write there is an address of at most 28 bytes. */
     private static final int ADDRESS_LENGTH = 128;
@@ -77,7 +77,7 @@ final class DatagramReceiver {
      * @param family of its addresses.
      */
     static DatagramReceiver of(final DatagramChannel channel, final ProtocolFamily family) {
-        return of(channel, family, MOST_SENDERS);
+        return of(channel, family, MAX_SENDERS);
     }
 
     static DatagramReceiver of(

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Takes up to {@link DriverSetup#MOST_DATAGRAMS} datagrams from its socket where the driver takes
+ * Takes up to {@link DriverSetup#MAX_DATAGRAMS} datagrams from its socket where the driver takes
  * one in each of its cycles. On the thread of the driver's receiver.
  */
 class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
@@ -180,7 +180,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         }
         wrap(buffer);
         int received = 0;
-        for (int i = 1; i < DriverSetup.MOST_DATAGRAMS; i++) {
+        for (int i = 1; i < DriverSetup.MAX_DATAGRAMS; i++) {
             final InetSocketAddress source = receive(bytes);
             if (source == null) {
                 break;

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Takes up to {@link DriverSetup#MOST_DATAGRAMS} of what receivers say from its socket where the
+ * Takes up to {@link DriverSetup#MAX_DATAGRAMS} of what receivers say from its socket where the
  * driver takes one in each of its cycles, or in one of six while it sends. On the thread of the
  * driver's sender.
  */
@@ -139,7 +139,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
             return;
         }
         wrap(buffer);
-        for (int i = 1; i < DriverSetup.MOST_DATAGRAMS; i++) {
+        for (int i = 1; i < DriverSetup.MAX_DATAGRAMS; i++) {
             final InetSocketAddress source = receive(bytes);
             if (source == null) {
                 break;

@@ -16,13 +16,13 @@ public final class ProcessClock implements EpochClock {
     /** The one of this process. */
     public static final ProcessClock INSTANCE = new ProcessClock();
 
-    private static final int MOST_SAMPLES = 100;
+    private static final int MAX_SAMPLES = 100;
     private static final long EXACT_NS = 250;
     private static final long OLDEST_WORD_MS = 2_500;
     private static final long NS_PER_MS = 1_000_000;
 
     private final OffsetEpochNanoClock clock =
-            new OffsetEpochNanoClock(MOST_SAMPLES, EXACT_NS, Long.MAX_VALUE);
+            new OffsetEpochNanoClock(MAX_SAMPLES, EXACT_NS, Long.MAX_VALUE);
 
     private ProcessClock() {}
 

@@ -26,7 +26,7 @@ import java.util.function.Function;
  */
 public final class SocketWaiter implements Waiter, AutoCloseable {
     /** So many waits in a row may end for a datagram without any work found after it. */
-    static final int MOST_FRUITLESS = 16;
+    static final int MAX_FRUITLESS = 16;
 
     /** So long a socket is left out. */
     static final long MUTED_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -292,7 +292,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     private void onReady(final SelectionKey key) {
         socketOf(key).isReadable = true;
         fruitless = true;
-        if (fruitlessWaits >= MOST_FRUITLESS) {
+        if (fruitlessWaits >= MAX_FRUITLESS) {
             try {
                 key.interestOps(0);
                 muted.add(key);

@@ -17,7 +17,7 @@ public final class WaitingIdleStrategy implements IdleStrategy {
     public static final long SHORT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** Turns with work that count: half as many follow without any before it waits. */
-    private static final int MOST_TURNS = 8;
+    private static final int MAX_TURNS = 8;
 
     private static final int SPINS = 2;
 
@@ -43,7 +43,7 @@ public final class WaitingIdleStrategy implements IdleStrategy {
     public void idle(final int workCount) {
         if (workCount > 0) {
             idleTurns = 0;
-            workTurns = Math.min(workTurns + 1, MOST_TURNS);
+            workTurns = Math.min(workTurns + 1, MAX_TURNS);
             waiter.worked();
             partner.run();
         } else {
@@ -72,6 +72,6 @@ public final class WaitingIdleStrategy implements IdleStrategy {
     @Override
     public void reset() {
         idleTurns = 0;
-        workTurns = MOST_TURNS;
+        workTurns = MAX_TURNS;
     }
 }

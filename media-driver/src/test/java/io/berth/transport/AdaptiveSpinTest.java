@@ -28,7 +28,7 @@ class AdaptiveSpinTest {
     @Test
     void shouldSpinEachTimeOnceItPaysAgain() {
         IntStream.range(0, 1_000).forEach(i -> looks(NEVER));
-        IntStream.rangeClosed(0, Backoff.MOST_SKIPS).forEach(i -> looks(2));
+        IntStream.rangeClosed(0, Backoff.MAX_SKIPS).forEach(i -> looks(2));
 
         assertEquals(List.of(2, 11, 0, 2), List.of(looks(2), looks(NEVER), looks(2), looks(2)));
     }

@@ -96,7 +96,7 @@ class SocketWaiterTest {
     @Test
     void shouldHearASocketAgainThatNobodyReadForAWhile() throws IOException {
         send();
-        for (int i = 0; i <= 2 * SocketWaiter.MOST_FRUITLESS; i++) {
+        for (int i = 0; i <= 2 * SocketWaiter.MAX_FRUITLESS; i++) {
             waiter.await(SHORT_NS);
         }
         socket.receive(ByteBuffer.allocate(8));
@@ -135,7 +135,7 @@ class SocketWaiterTest {
     @Test
     void shouldHaveASocketReadThatItDoesNotWatchAtPresent() throws IOException {
         send();
-        for (int i = 0; i <= SocketWaiter.MOST_FRUITLESS; i++) {
+        for (int i = 0; i <= SocketWaiter.MAX_FRUITLESS; i++) {
             waiter.await(FOR_EVER_NS);
         }
         socket.receive(ByteBuffer.allocate(8));

@@ -9,7 +9,7 @@ import java.time.Duration;
 /** Makes the HTTP servers of a process. The JDK reads their bounds once, for all of them. */
 public final class HttpServers {
     /** Of one server. */
-    public static final int MOST_CONNECTIONS = 256;
+    public static final int MAX_CONNECTIONS = 256;
 
     static {
         // Without these a peer that says nothing would hold its thread for ever.
@@ -17,7 +17,7 @@ public final class HttpServers {
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "86400");
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
         System.getProperties()
-                .putIfAbsent("jdk.httpserver.maxConnections", Integer.toString(MOST_CONNECTIONS));
+                .putIfAbsent("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
     }
 
     private static final Duration LONGEST_STALL = Duration.ofMinutes(2);

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /** Random texts that count once, so that an overheard request is of no use. Any thread. */
 public final class Challenges {
     private static final int BYTES = 32;
-    private static final int MOST_OPEN = 4_096;
+    private static final int MAX_OPEN = 4_096;
     private static final long VALID_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final SecureRandom random = new SecureRandom();
@@ -19,7 +19,7 @@ public final class Challenges {
 
     /** A new one, of 64 hex digits. */
     public synchronized String issue() {
-        if (open.size() == MOST_OPEN) {
+        if (open.size() == MAX_OPEN) {
             open.remove(open.keySet().iterator().next());
         }
         final byte[] bytes = new byte[BYTES];

@@ -10,16 +10,16 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class Endpoints {
     private static final int MOST = 16_384;
-    private static final int MOST_BYTES = 512;
+    private static final int MAX_BYTES = 512;
 
-    private final byte[] bytes = new byte[MOST_BYTES];
+    private final byte[] bytes = new byte[MAX_BYTES];
     private final Long2ObjectHashMap<String> byWorker = new Long2ObjectHashMap<>();
 
     /**
      * @return the endpoint in the message, null: it can't be one.
      */
     public String of(final PlacedDecoder message) {
-        final int length = message.getEndpoint(bytes, 0, MOST_BYTES);
+        final int length = message.getEndpoint(bytes, 0, MAX_BYTES);
         final String known = byWorker.get(message.workerId());
         if (known != null && isSame(known, length)) {
             return known;

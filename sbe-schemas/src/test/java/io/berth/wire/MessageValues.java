@@ -159,8 +159,8 @@ final class MessageValues {
     private static final class RandomSource implements Source {
         private static final List<Character> LETTERS =
                 List.of('a', 'Z', '0', '-', '\u00e9', '\u4e2d');
-        private static final int MOST_ENTRIES = 12;
-        private static final int MOST_BYTES = 700;
+        private static final int MAX_ENTRIES = 12;
+        private static final int MAX_BYTES = 700;
 
         private final Random random;
 
@@ -187,13 +187,13 @@ final class MessageValues {
 
         @Override
         public int groupCount(final SchemaModel.Group group) {
-            final int most = Math.min(group.maxCount(), MOST_ENTRIES);
+            final int most = Math.min(group.maxCount(), MAX_ENTRIES);
             return group.minCount() + random.nextInt(most - group.minCount() + 1);
         }
 
         @Override
         public int dataLength(final SchemaModel.Data data) {
-            return random.nextInt(Math.min(data.maxLength(), MOST_BYTES) + 1);
+            return random.nextInt(Math.min(data.maxLength(), MAX_BYTES) + 1);
         }
 
         @Override

@@ -65,7 +65,7 @@ public record WorkerContext(
     private static final long SECOND = 1_000_000_000L;
     private static final long MB = 1L << 20;
     private static final int MAX_NAME_BYTES = 64;
-    private static final int MOST_SANDBOXES = 1 << 16;
+    private static final int MAX_SANDBOXES = 1 << 16;
 
     /**
      * Reads a properties file with its overrides. @throws WorkerStartException with one clear line.
@@ -207,12 +207,12 @@ public record WorkerContext(
     private static int maxSandboxes(final ProcessProperties properties) {
         final String key = "berth.worker.max.sandboxes";
         final int given = properties.number(key, 1_000, 1, 100_000);
-        if (given > MOST_SANDBOXES) {
+        if (given > MAX_SANDBOXES) {
             properties.warn(
                     "%s=%d: a cluster allows at most %d sandboxes per worker, so that limit applies"
-                            .formatted(key, given, MOST_SANDBOXES));
+                            .formatted(key, given, MAX_SANDBOXES));
         }
-        return Math.min(given, MOST_SANDBOXES);
+        return Math.min(given, MAX_SANDBOXES);
     }
 
     private static long pauses(final ProcessProperties properties) {

@@ -13,10 +13,10 @@ import io.berth.schemas.protocol.ReleaseEncoder;
 final class RequestSender {
     private static final long MIN_WIRE_DEADLINE_NS = 1_000_000L;
     private static final long MAX_WIRE_DEADLINE_NS = 86_400_000_000_000L;
-    private static final long MOST_HEAD_START_NS = 100_000_000L;
+    private static final long MAX_HEAD_START_NS = 100_000_000L;
     private static final int HEAD_START_DIVISOR = 8;
     private static final int RESYNC_CHUNK = 64;
-    private static final int MOST_CANCELS = 4;
+    private static final int MAX_CANCELS = 4;
     private static final int RUNNING_RESYNC_FACTOR = 5;
 
     private final ClientCore core;
@@ -83,7 +83,7 @@ final class RequestSender {
     private static long headStart(final long nowNs, final Call call) {
         return call.beginByNs < call.deadlineAtNs
                 ? 0
-                : Math.min(MOST_HEAD_START_NS, (call.deadlineAtNs - nowNs) / HEAD_START_DIVISOR);
+                : Math.min(MAX_HEAD_START_NS, (call.deadlineAtNs - nowNs) / HEAD_START_DIVISOR);
     }
 
     /**
@@ -311,7 +311,7 @@ final class RequestSender {
     private void onLogTimer(final long nowNs, final RequestSlot slot) {
         slot.logAtNs = Alarm.NEVER;
         if (slot.phase() == Phase.CANCELLING) {
-            if (slot.cancelsSent >= MOST_CANCELS) {
+            if (slot.cancelsSent >= MAX_CANCELS) {
                 // Give up: the slot's next request implicitly cancels this one.
                 free(slot, false);
             } else {

@@ -38,7 +38,7 @@ public final class ClientDriver implements AutoCloseable {
     /** That a client has open at a time: its session's, and those to and from workers. */
     private static final int STREAMS = 1_000;
 
-    private static final int MOST_LAST_TURNS = 64;
+    private static final int MAX_LAST_TURNS = 64;
 
     private static final long DRIVERS_LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -257,7 +257,7 @@ public final class ClientDriver implements AutoCloseable {
 
     /** No other thread does. */
     private void sendWhatWasSaid() {
-        for (int i = 0; i < MOST_LAST_TURNS && invoker.invoke() > 0; i++) {
+        for (int i = 0; i < MAX_LAST_TURNS && invoker.invoke() > 0; i++) {
             Thread.onSpinWait();
         }
     }

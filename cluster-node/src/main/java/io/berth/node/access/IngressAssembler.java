@@ -18,7 +18,7 @@ final class IngressAssembler extends ControlledFragmentAssembler {
      */
     static final int MAX_MESSAGE_LENGTH = 16 << 10;
 
-    static final int MOST_BUFFERS = 512;
+    static final int MAX_BUFFERS = 512;
 
     private static final int NO_BUFFER = -1;
 
@@ -41,7 +41,7 @@ final class IngressAssembler extends ControlledFragmentAssembler {
             return Action.CONTINUE;
         }
         if (!ends) {
-            if (held.size() == MOST_BUFFERS && !held.containsKey(image)) {
+            if (held.size() == MAX_BUFFERS && !held.containsKey(image)) {
                 freeSessionBuffer(leastMissed());
             }
             held.put(image, before + length);

@@ -33,7 +33,7 @@ import java.util.function.Predicate;
  */
 public final class MemberSources implements SourceFilter {
     private static final long LOOK_UP_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int MOST_TOLD = 32;
+    private static final int MAX_TOLD = 32;
 
     // Empty files in the node's directory, one of which its first start leaves.
     private static final String CHECKED = "sources-checked";
@@ -122,7 +122,7 @@ public final class MemberSources implements SourceFilter {
                         : "warning: "
                                 + what
                                 + " before keys are required, or its packets will be dropped";
-        if (!members.contains(source) && told.size() < MOST_TOLD && told.add(line)) {
+        if (!members.contains(source) && told.size() < MAX_TOLD && told.add(line)) {
             log.accept(line);
         }
         isLookingUp = false;

@@ -14,7 +14,7 @@ final class CommitCorkRule implements CorkRule {
     static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(8);
 
     /** It is told at once of so many bytes, as what it has not applied fills its window. */
-    static final int MOST_BYTES = 16 << 10;
+    static final int MAX_BYTES = 16 << 10;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommitPositionDecoder commit = new CommitPositionDecoder();
@@ -31,6 +31,6 @@ final class CommitCorkRule implements CorkRule {
         final long before = position;
         position = commit.wrapAndApplyHeader(buffer, offset, header).logPosition();
         final boolean isHeartbeat = position == before;
-        return isHeartbeat || position / MOST_BYTES != before / MOST_BYTES ? 0 : PATIENCE_NS;
+        return isHeartbeat || position / MAX_BYTES != before / MAX_BYTES ? 0 : PATIENCE_NS;
     }
 }

@@ -54,7 +54,7 @@ final class CodeRoutes {
         request.requireOwner(key.tenant());
         final long length = request.number("length");
         final boolean isDocument =
-                length <= Manifest.MOST_BYTES && "1".equals(request.parameter("document"));
+                length <= Manifest.MAX_BYTES && "1".equals(request.parameter("document"));
         final CodeQuota quota = new CodeQuota(quotas.of(key.tenant()), isDocument);
         request.answer(new Fields().with("upload", store.offer(key, length, quota)));
     }

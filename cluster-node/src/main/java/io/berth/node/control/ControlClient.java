@@ -45,7 +45,7 @@ public final class ControlClient implements NodeControl {
     /** The cell as this node has it. */
     public CellOverview overview() throws IOException {
         try (InputStream in = channel.open("/overview", null, REPORT_MS)) {
-            return readOverview(in.readNBytes(ControlJson.MOST_BYTES));
+            return readOverview(in.readNBytes(ControlJson.MAX_BYTES));
         }
     }
 

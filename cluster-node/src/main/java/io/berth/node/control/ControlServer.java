@@ -60,7 +60,7 @@ public final class ControlServer implements AutoCloseable {
     private final ThreadPoolExecutor threads =
             new ThreadPoolExecutor(
                     0,
-                    HttpServers.MOST_CONNECTIONS,
+                    HttpServers.MAX_CONNECTIONS,
                     IDLE_THREAD_S,
                     TimeUnit.SECONDS,
                     new SynchronousQueue<>(),

@@ -83,7 +83,7 @@ final class LogGatherer {
         try (InputStream in = from.join()) {
             final WorkerLogQuery.Answer answer =
                     ControlJson.read(
-                            in.readNBytes(ControlJson.MOST_BYTES), WorkerLogQuery.Answer.class);
+                            in.readNBytes(ControlJson.MAX_BYTES), WorkerLogQuery.Answer.class);
             lines.add(answer.lines(), answer.cut());
             cursor.put(contact.worker().name(), answer.untilMs());
         } catch (final IOException | CompletionException problem) {

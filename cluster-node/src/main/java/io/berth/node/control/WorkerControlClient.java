@@ -27,7 +27,7 @@ import org.agrona.CloseHelper;
 public final class WorkerControlClient {
     private static final Duration CONNECT = Duration.ofSeconds(2);
     private static final Duration READ = Duration.ofSeconds(30);
-    private static final int MOST_REASON = 300;
+    private static final int MAX_REASON = 300;
     private static final HttpClient HTTP =
             HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
@@ -90,7 +90,7 @@ public final class WorkerControlClient {
         }
         final String text =
                 String.valueOf(unwrap(problem).getMessage()).lines().findFirst().orElse("");
-        return text.substring(0, Math.min(text.length(), MOST_REASON));
+        return text.substring(0, Math.min(text.length(), MAX_REASON));
     }
 
     private static Throwable unwrap(final Throwable problem) {

@@ -34,7 +34,7 @@ public final class ArchiveCatalog {
     private static final int ENTRY_HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
     private static final int VERSION = RecordingDescriptorDecoder.SCHEMA_VERSION;
     private static final int ALIGNMENT = BitUtil.CACHE_LINE_LENGTH;
-    private static final long MOST_IDS = 1L << 40;
+    private static final long MAX_IDS = 1L << 40;
 
     private final Path file;
     private final UnsafeBuffer buffer;
@@ -72,7 +72,7 @@ public final class ArchiveCatalog {
                         && header.length() == HEADER
                         && header.alignment() == ALIGNMENT,
                 "its header is invalid");
-        nextId = header.nextRecordingId() < MOST_IDS ? header.nextRecordingId() : 0;
+        nextId = header.nextRecordingId() < MAX_IDS ? header.nextRecordingId() : 0;
         // A power loss can tear the last entry. Whoever needs a lost entry reports the damage.
         long lastId = -1;
         while (hasEntryAfter(lastId)) {
@@ -96,7 +96,7 @@ public final class ArchiveCatalog {
         }
         final Recording recording = recordingAt(end);
         return recording.id() > lastId
-                && recording.id() < MOST_IDS
+                && recording.id() < MAX_IDS
                 && (!isValid(end) || recording.isPlausible());
     }
 

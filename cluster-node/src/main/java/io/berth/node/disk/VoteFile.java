@@ -10,7 +10,7 @@ final class VoteFile {
     static final long NONE = -1;
 
     /** Each ballot takes one term, and the sync mark follows each election. */
-    private static final long MOST_BALLOTS = 1_000;
+    private static final long MAX_BALLOTS = 1_000;
 
     private VoteFile() {}
 
@@ -34,7 +34,7 @@ final class VoteFile {
     static void verify(final Path nodeDir, final long syncedVote, final long lastTerm)
             throws IOException {
         final long vote = read(nodeDir);
-        if (vote < syncedVote || vote > Math.max(syncedVote, lastTerm) + MOST_BALLOTS) {
+        if (vote < syncedVote || vote > Math.max(syncedVote, lastTerm) + MAX_BALLOTS) {
             throw new DamageException(
                     file(nodeDir), "it names term " + vote + " after term " + syncedVote);
         }

@@ -43,7 +43,7 @@ public final class NodeRejoin implements AutoCloseable {
     private static final long LONGEST_ANSWER_LIMIT_NS = TimeUnit.SECONDS.toNanos(8);
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
-    private static final int MOST_RECORDINGS = 1_000;
+    private static final int MAX_RECORDINGS = 1_000;
 
     /**
      * Marks an archive that holds only part of a fetch. It lies inside, so that a restore removes
@@ -309,7 +309,7 @@ public final class NodeRejoin implements AutoCloseable {
             final LongArrayList starts = new LongArrayList();
             remote.listRecordingsForUri(
                     0,
-                    MOST_RECORDINGS,
+                    MAX_RECORDINGS,
                     "aeron",
                     LOG_STREAM,
                     (controlSessionId,

@@ -24,7 +24,7 @@ import org.agrona.DirectBuffer;
  * known.
  */
 public abstract class StateSnapshotLoader implements SnapshotLoader {
-    private static final int MOST_COMMANDS_OF_A_SLOT = 8;
+    private static final int MAX_COMMANDS_OF_A_SLOT = 8;
     private static final int MORE_COMMANDS = 1 << 16;
 
     private final StructureCheck structure = StructureCheck.snapshot();
@@ -183,7 +183,7 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
     private int mostOf(final RecordTable table) {
         return table == state.commands
                 ? Math.max(state.sandboxes.capacity(), state.invocations.capacity())
-                                * MOST_COMMANDS_OF_A_SLOT
+                                * MAX_COMMANDS_OF_A_SLOT
                         + MORE_COMMANDS
                 : table.capacity();
     }

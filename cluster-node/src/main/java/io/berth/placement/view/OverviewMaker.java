@@ -27,7 +27,7 @@ import java.util.TreeMap;
 
 /** Copies a {@link CellOverview} out of the state, between two entries. */
 final class OverviewMaker {
-    private static final int MOST_WORKERS = 256;
+    private static final int MAX_WORKERS = 256;
 
     /** Told from 0 on, so that the first refusal shows as a rise. */
     private static final List<RejectReason> REFUSALS =
@@ -199,12 +199,12 @@ final class OverviewMaker {
                                         && state.workers.get(worker, WorkerTable.FAULTY) == 0
                                 ? sound
                                 : faulty;
-                if (list.size() < MOST_WORKERS) {
+                if (list.size() < MAX_WORKERS) {
                     list.add(worker(worker));
                 }
             }
         }
-        faulty.addAll(sound.subList(0, Math.min(sound.size(), MOST_WORKERS - faulty.size())));
+        faulty.addAll(sound.subList(0, Math.min(sound.size(), MAX_WORKERS - faulty.size())));
         return faulty;
     }
 

@@ -33,8 +33,8 @@ import org.agrona.collections.IntArrayList;
 
 /** Copies what is one tenant's out of the state. Holds until the next entry. */
 public final class TenantView {
-    private static final int MOST_ROWS = 256;
-    private static final int MOST_NAMES = 16;
+    private static final int MAX_ROWS = 256;
+    private static final int MAX_NAMES = 16;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -125,7 +125,7 @@ public final class TenantView {
             final IntArrayList rows, final IntPredicate comesFirst, final IntFunction<T> copy) {
         final List<T> chosen = new ArrayList<>();
         for (final boolean isFirst : List.of(true, false)) {
-            for (int i = 0; i < rows.size() && chosen.size() < MOST_ROWS; i++) {
+            for (int i = 0; i < rows.size() && chosen.size() < MAX_ROWS; i++) {
                 if (comesFirst.test(rows.getInt(i)) == isFirst) {
                     chosen.add(copy.apply(rows.getInt(i)));
                 }
@@ -198,7 +198,7 @@ public final class TenantView {
             final String function =
                     functions.get(
                             sandboxes.get(sandbox, SandboxTable.FUNCTION), FunctionTable.NAME);
-            if (byName.size() < MOST_NAMES || byName.containsKey(function)) {
+            if (byName.size() < MAX_NAMES || byName.containsKey(function)) {
                 byName.merge(function, 1, Integer::sum);
             }
         }

@@ -3,8 +3,8 @@ package io.berth.node.access;
 import static io.aeron.logbuffer.FrameDescriptor.BEGIN_FRAG_FLAG;
 import static io.aeron.logbuffer.FrameDescriptor.END_FRAG_FLAG;
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
+import static io.berth.node.access.IngressAssembler.MAX_BUFFERS;
 import static io.berth.node.access.IngressAssembler.MAX_MESSAGE_LENGTH;
-import static io.berth.node.access.IngressAssembler.MOST_BUFFERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class IngressAssemblerTest {
     private static final int PART = 1024;
-    private static final int MOST_PARTS = MAX_MESSAGE_LENGTH / PART;
+    private static final int MAX_PARTS = MAX_MESSAGE_LENGTH / PART;
 
     private final List<Integer> lengths = new ArrayList<>();
     private Action answer = Action.CONTINUE;
@@ -34,10 +34,10 @@ class IngressAssemblerTest {
 
     @Test
     void shouldDropWhatIsTooLongAndTakeTheNext() {
-        message(1, MOST_PARTS + 1);
-        message(1, 100 * MOST_PARTS);
+        message(1, MAX_PARTS + 1);
+        message(1, 100 * MAX_PARTS);
         assertFalse(assembler.freeSessionBuffer(1));
-        message(1, MOST_PARTS);
+        message(1, MAX_PARTS);
         message(1, 1);
         assertEquals(List.of(MAX_MESSAGE_LENGTH, PART), lengths);
     }
@@ -45,14 +45,14 @@ class IngressAssemblerTest {
     @Test
     void shouldOfferAgainWhatTheLogHadNoRoomFor() {
         answer = Action.ABORT;
-        message(1, MOST_PARTS);
-        fragment(1, MOST_PARTS - 1, true);
+        message(1, MAX_PARTS);
+        fragment(1, MAX_PARTS - 1, true);
         assertEquals(List.of(MAX_MESSAGE_LENGTH, MAX_MESSAGE_LENGTH), lengths);
     }
 
     @Test
     void shouldKeepFewBuffersAndGiveUpIdleOnesFirst() {
-        final int images = 4 * MOST_BUFFERS;
+        final int images = 4 * MAX_BUFFERS;
         fragment(0, 0, false);
         IntStream.range(1, images).forEach(image -> message(image, 2));
         fragment(0, 1, true);
@@ -60,7 +60,7 @@ class IngressAssemblerTest {
 
         IntStream.range(0, images).forEach(image -> fragment(image, 0, false));
         assertEquals(
-                MOST_BUFFERS,
+                MAX_BUFFERS,
                 IntStream.range(0, images).filter(assembler::freeSessionBuffer).count());
     }
 

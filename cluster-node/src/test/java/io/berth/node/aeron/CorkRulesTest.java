@@ -24,7 +24,7 @@ class CorkRulesTest {
     void shouldLetSmallStepsOfTheCommitPositionWaitButNoHeartbeat() {
         assertEquals(CommitCorkRule.PATIENCE_NS, commit(128));
         assertEquals(0, commit(128));
-        assertEquals(0, commit(128 + CommitCorkRule.MOST_BYTES));
+        assertEquals(0, commit(128 + CommitCorkRule.MAX_BYTES));
     }
 
     @Test

@@ -34,7 +34,7 @@ class StorageKeeperTest {
     private static final int NODES = 3;
 
     /** Two of what is written at once, what a snapshot waits for, and the two ends. */
-    private static final long MOST_FILES = 10;
+    private static final long MAX_FILES = 10;
 
     @Test
     void shouldKeepTheDisksOfACellBoundedWhileTheLogGrows(@TempDir final Path dir)
@@ -73,7 +73,7 @@ class StorageKeeperTest {
                             () ->
                                     snapshots(cell) > snapshots
                                             && logFiles(dir).stream()
-                                                    .allMatch(files -> files <= MOST_FILES));
+                                                    .allMatch(files -> files <= MAX_FILES));
                 }
                 assertEquals(elections, NodeOperations.readStatus(aeronDir).elections());
                 assertTrue(log.stream().noneMatch(line -> line.startsWith("disk")), log::toString);

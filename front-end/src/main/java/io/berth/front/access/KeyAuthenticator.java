@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** Where access keys are set: a request is of the tenant whose key has signed it. */
 public final class KeyAuthenticator implements Authenticator {
-    private static final Duration MOST_SKEW = Duration.ofMinutes(5);
+    private static final Duration MAX_SKEW = Duration.ofMinutes(5);
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final Pattern TICKET =
@@ -129,11 +129,11 @@ public final class KeyAuthenticator implements Authenticator {
     private void checkTime(final String text, final String day) {
         final Instant now = clock.instant();
         try {
-            if (Duration.between(TIME.parse(text, Instant::from), now).abs().compareTo(MOST_SKEW)
+            if (Duration.between(TIME.parse(text, Instant::from), now).abs().compareTo(MAX_SKEW)
                     > 0) {
                 throw invalid(
                         "Signature expired: %s is more than %s minutes from %s."
-                                .formatted(text, MOST_SKEW.toMinutes(), TIME.format(now)));
+                                .formatted(text, MAX_SKEW.toMinutes(), TIME.format(now)));
             }
         } catch (final DateTimeException ex) {
             throw incomplete(

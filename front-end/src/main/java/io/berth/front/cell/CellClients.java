@@ -24,7 +24,7 @@ import org.agrona.CloseHelper;
 public final class CellClients implements AutoCloseable {
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(10);
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(4);
-    private static final int MOST_WORKERS = 1_024;
+    private static final int MAX_WORKERS = 1_024;
 
     private final String ingress;
     private final Consumer<String> log;
@@ -52,7 +52,7 @@ public final class CellClients implements AutoCloseable {
                 new InvokeClientContext()
                         .ingressEndpoints(ingress)
                         .settings(ClientSettings.defaults().with(CellClients::configure))
-                        .maxWorkerConnections(MOST_WORKERS)
+                        .maxWorkerConnections(MAX_WORKERS)
                         .errorHandler(error -> tell(error.toString())));
     }
 

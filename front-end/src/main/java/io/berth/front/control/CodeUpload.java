@@ -77,11 +77,11 @@ final class CodeUpload implements AutoCloseable {
             throw LambdaError.invalidParameter("Please provide a source for function code.");
         }
         try {
-            if (Files.size(file) > Archive.MOST_BYTES) {
+            if (Files.size(file) > Archive.MAX_BYTES) {
                 throw new LambdaError(
                         413,
                         "RequestEntityTooLargeException",
-                        "Zipped size must be smaller than " + Archive.MOST_BYTES + " bytes");
+                        "Zipped size must be smaller than " + Archive.MAX_BYTES + " bytes");
             }
             return Archive.of(file);
         } catch (final BadCode ex) {

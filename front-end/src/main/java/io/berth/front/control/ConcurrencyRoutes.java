@@ -219,8 +219,8 @@ final class ConcurrencyRoutes {
                 .put(
                         "TotalCodeSize",
                         usage.codeQuotaMb() > 0 ? usage.codeQuotaMb() << 20 : LAMBDAS_CODE_BYTES)
-                .put("CodeSizeUnzipped", Archive.MOST_UNPACKED_BYTES)
-                .put("CodeSizeZipped", Archive.MOST_BYTES)
+                .put("CodeSizeUnzipped", Archive.MAX_UNPACKED_BYTES)
+                .put("CodeSizeZipped", Archive.MAX_BYTES)
                 .put("ConcurrentExecutions", limit)
                 .put("UnreservedConcurrentExecutions", Math.max(0, limit - usage.reserved()));
         answer.putObject("AccountUsage")

@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * thread.
  */
 final class Documents {
-    private static final int MOST_KEPT = 2_048;
+    private static final int MAX_KEPT = 2_048;
     private static final int LARGEST_KEPT = 8 << 10;
 
     private final CodeClient nodes;
@@ -101,7 +101,7 @@ final class Documents {
         byte[] bytes = kept.get(digest + tenant);
         if (bytes == null) {
             bytes = nodes.get(tenant, digest);
-            if (kept.size() >= MOST_KEPT) {
+            if (kept.size() >= MAX_KEPT) {
                 kept.clear();
             }
             if (bytes.length <= LARGEST_KEPT) {

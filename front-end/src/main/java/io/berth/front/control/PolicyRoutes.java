@@ -19,7 +19,7 @@ final class PolicyRoutes {
     private static final String POLICY = "Policy";
     private static final String EQUALS = "StringEquals";
     private static final int LONGEST = 1_024;
-    private static final int MOST_BYTES = 20 << 10;
+    private static final int MAX_BYTES = 20 << 10;
 
     private final Catalog catalog;
 
@@ -65,11 +65,11 @@ final class PolicyRoutes {
                                         + ") provided already exists. "
                                         + "Please provide a new statement id, or remove the existing statement.");
                     }
-                    if (Json.bytes(statements).length > MOST_BYTES) {
+                    if (Json.bytes(statements).length > MAX_BYTES) {
                         throw new LambdaError(
                                 400,
                                 "PolicyLengthExceededException",
-                                "A policy has at most " + MOST_BYTES + " bytes.");
+                                "A policy has at most " + MAX_BYTES + " bytes.");
                     }
                     return Catalog.Change.NOTES;
                 });

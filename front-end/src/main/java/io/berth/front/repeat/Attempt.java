@@ -27,7 +27,7 @@ final class Attempt<T> {
     private static final long SHORTEST_PAUSE_MS = 10;
     private static final long LONGEST_PAUSE_MS = 1_000;
     private static final int LONGEST_ID = 128;
-    private static final int MOST_NUMBER = 10_000;
+    private static final int MAX_NUMBER = 10_000;
 
     private final CompletableFuture<T> answer = new CompletableFuture<>();
     private final OnceInvoker front;
@@ -49,12 +49,12 @@ final class Attempt<T> {
     private long heardMs;
 
     Attempt(final OnceInvoker front, final Invocation call, final ResultForm<T> form) {
-        if (call.sdkInvocationId().length() > LONGEST_ID || call.attempt() > MOST_NUMBER) {
+        if (call.sdkInvocationId().length() > LONGEST_ID || call.attempt() > MAX_NUMBER) {
             throw LambdaError.invalidParameter(
                     "amz-sdk-invocation-id may have "
                             + LONGEST_ID
                             + " characters, and a request "
-                            + MOST_NUMBER
+                            + MAX_NUMBER
                             + " attempts");
         }
         this.front = front;

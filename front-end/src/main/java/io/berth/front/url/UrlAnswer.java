@@ -33,7 +33,7 @@ public final class UrlAnswer {
     private static final String STATUS = "statusCode";
     private static final int ZEROES = 8;
     private static final int LONGEST_PRELUDE = 16 << 10;
-    private static final int MOST_HEADER_BYTES = 64 << 10;
+    private static final int MAX_HEADER_BYTES = 64 << 10;
 
     /** A tree takes many times the bytes of its text. What has more parts is passed on as it is. */
     private static final StreamReadConstraints LIMITS =
@@ -213,7 +213,7 @@ public final class UrlAnswer {
                 headers.entries().stream()
                                 .mapToLong(one -> one.getKey().length() + one.getValue().length())
                                 .sum()
-                        <= MOST_HEADER_BYTES,
+                        <= MAX_HEADER_BYTES,
                 "headers too long");
         return response;
     }

@@ -35,7 +35,7 @@ public final class ClusterResize {
     private static final String TRANSFER = "resize";
     private static final String LOCK = "resize.lock";
     private static final String SETTINGS = "node.properties";
-    private static final int MOST_NODES = 7;
+    private static final int MAX_NODES = 7;
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Path directory;
@@ -65,7 +65,7 @@ public final class ClusterResize {
     public static void deleteRemains(final Path directory) {
         IoUtil.delete(directory.resolve(TRANSFER).toFile(), true);
         IoUtil.delete(directory.resolve(LOCK).toFile(), true);
-        for (int node = 0; node < MOST_NODES; node++) {
+        for (int node = 0; node < MAX_NODES; node++) {
             final Path home = directory.resolve("node-" + node);
             if (isRemovedNode(home)) {
                 IoUtil.delete(home.toFile(), true);

@@ -39,7 +39,7 @@ final class EntryPoints {
                     "\\bexports\\.(?!_)(\\w++)\\s*=|\\bexport\\s+(?:async\\s+)?(?:function|const|let|var)\\s+(\\w++)|\\b(?:exports\\s*[=,]|_exports,|export)\\s*\\{[^}]{0,500}?\\b(handler|lambdaHandler)\\b");
     private static final String BERTH = "io/berth/worker/function/FunctionHandler";
     private static final String LAMBDA = "com/amazonaws/services/lambda/runtime/";
-    private static final int MOST_NAMED = 4;
+    private static final int MAX_NAMED = 4;
 
     private final EntryPoint given;
     private final Map<String, ClassHead> classes = new TreeMap<>();
@@ -180,7 +180,7 @@ final class EntryPoints {
                             + best.size()
                             + " handlers; choose "
                             + best.stream()
-                                    .limit(MOST_NAMED)
+                                    .limit(MAX_NAMED)
                                     .map(EntryPoint::toString)
                                     .collect(Collectors.joining(", or ")));
         }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Variables as {@code .env} files have them. Nothing in a value is expanded. */
 public final class EnvFile {
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
     private static final Pattern ASSIGNMENT =
             Pattern.compile("(?s)\\h*+(?:export\\h++)?([^=\\h]++)\\h*+=(\\h*+)(.*)");
     private static final Pattern NOTHING = Pattern.compile("(?s)\\h*+(#.*)?");
@@ -37,7 +37,7 @@ public final class EnvFile {
      */
     public static Map<String, String> read(final Path file) {
         try {
-            return new EnvFile(file, TextFile.lines(file, MOST_BYTES)).variables();
+            return new EnvFile(file, TextFile.lines(file, MAX_BYTES)).variables();
         } catch (final CharacterCodingException ex) {
             throw new UserError(file + " is not UTF-8 text: save it as UTF-8", ex);
         } catch (final IOException ex) {

@@ -21,8 +21,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The settings of a function; what is not given is left to the settings that they are laid on. */
 final class FunctionSettingsOptions extends SettingOptions {
-    private static final int MOST_CODE_BYTES = 256;
-    private static final int MOST_SCALE_UP = 1_000_000;
+    private static final int MAX_CODE_BYTES = 256;
+    private static final int MAX_SCALE_UP = 1_000_000;
     private static final long NONE = -1;
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
@@ -182,7 +182,7 @@ final class FunctionSettingsOptions extends SettingOptions {
                 "--reserved must be 0 to 4294967294, or none");
         Checks.check(provisioned == null || provisioned >= 0, "--provisioned must not be negative");
         if (scaleUp != null && scaleUp != NONE) {
-            Checks.range("--scale-up", scaleUp, 1, MOST_SCALE_UP);
+            Checks.range("--scale-up", scaleUp, 1, MAX_SCALE_UP);
         }
         Checks.check(
                 labels == null || LabelText.isValid(String.join(",", labels)),
@@ -192,9 +192,9 @@ final class FunctionSettingsOptions extends SettingOptions {
                     code.matches("[^#]+#[^#]+"),
                     "--handler must have the form path/of.jar#class.Name");
             Checks.check(
-                    absolute(code).getBytes(StandardCharsets.UTF_8).length <= MOST_CODE_BYTES,
+                    absolute(code).getBytes(StandardCharsets.UTF_8).length <= MAX_CODE_BYTES,
                     "--handler must not exceed "
-                            + MOST_CODE_BYTES
+                            + MAX_CODE_BYTES
                             + " bytes, including the jar's absolute path");
         }
     }
@@ -221,9 +221,7 @@ final class FunctionSettingsOptions extends SettingOptions {
         }
         try {
             final String code = CodeContent.add(absolute, CodeContent.of(jar));
-            return code.getBytes(StandardCharsets.UTF_8).length <= MOST_CODE_BYTES
-                    ? code
-                    : absolute;
+            return code.getBytes(StandardCharsets.UTF_8).length <= MAX_CODE_BYTES ? code : absolute;
         } catch (final IOException ex) {
             throw new UserError("--handler: " + jar + " can't be read: " + ex, ex);
         }

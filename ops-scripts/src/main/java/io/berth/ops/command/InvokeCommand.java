@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "  berth invoke shop/cart:live --payload-file order.json --logs"
         })
 public final class InvokeCommand extends ReportingCommand {
-    private static final int MOST_BYTES = PayloadLimits.WHOLE;
+    private static final int MAX_BYTES = PayloadLimits.WHOLE;
     private static final int LAST_CLASS = 2;
 
     @Mixin private FunctionOptions function;
@@ -149,14 +149,14 @@ public final class InvokeCommand extends ReportingCommand {
             final boolean isInput =
                     payload.file.toString().equals("-") && !Files.exists(payload.file);
             return isInput
-                    ? InputFile.readInput(MOST_BYTES, "a payload")
-                    : InputFile.read(payload.file, MOST_BYTES, "a payload");
+                    ? InputFile.readInput(MAX_BYTES, "a payload")
+                    : InputFile.read(payload.file, MAX_BYTES, "a payload");
         }
         final String text = argument == null ? payload.text : argument;
         final byte[] bytes = text == null ? new byte[0] : text.getBytes(StandardCharsets.UTF_8);
         Checks.check(
-                bytes.length <= MOST_BYTES,
-                "a payload has at most " + MOST_BYTES + " bytes, not " + bytes.length);
+                bytes.length <= MAX_BYTES,
+                "a payload has at most " + MAX_BYTES + " bytes, not " + bytes.length);
         return bytes;
     }
 }

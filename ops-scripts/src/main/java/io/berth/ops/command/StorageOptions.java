@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 
 /** What {@code berth policy set} says of snapshots and of the log on disk. */
 final class StorageOptions extends SettingOptions {
-    private static final long MOST_MB = 1 << 20;
+    private static final long MAX_MB = 1 << 20;
 
     @Option(
             names = "--snapshot-log",
@@ -35,8 +35,8 @@ final class StorageOptions extends SettingOptions {
     private Long keepLog;
 
     void check() {
-        Checks.range("--snapshot-log", snapshotLog, 1, MOST_MB);
-        Checks.range("--keep-log", keepLog, 0, MOST_MB);
+        Checks.range("--snapshot-log", snapshotLog, 1, MAX_MB);
+        Checks.range("--keep-log", keepLog, 0, MAX_MB);
         Checks.check(
                 snapshotInterval == null || snapshotInterval.compareTo(Duration.ofMinutes(1)) >= 0,
                 "--snapshot-interval is 1m to 168h");

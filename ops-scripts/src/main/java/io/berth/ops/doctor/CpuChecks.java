@@ -8,7 +8,7 @@ import java.util.Set;
 /** Which processors there are and what part of them this process gets. */
 final class CpuChecks {
     private static final String CPUS = "/sys/devices/system/cpu/";
-    private static final double MOST_STOLEN = 0.01;
+    private static final double MAX_STOLEN = 0.01;
 
     private CpuChecks() {}
 
@@ -150,7 +150,7 @@ final class CpuChecks {
         }
         final double share = all > 0 ? Double.parseDouble(fields[7]) / all : 0;
         return Finding.okOrWarning(
-                share <= MOST_STOLEN,
+                share <= MAX_STOLEN,
                 String.format(java.util.Locale.ROOT, "%.2f %% since boot", share * 100),
                 "below 1 %",
                 "a machine with dedicated CPUs");

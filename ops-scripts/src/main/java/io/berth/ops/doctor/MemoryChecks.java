@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 final class MemoryChecks {
     private static final String HUGE = "/sys/kernel/mm/transparent_hugepage/";
     private static final long HEAP_AND_JVM = 512L << 20;
-    private static final int MOST_SWAPPINESS = 10;
+    private static final int MAX_SWAPPINESS = 10;
     private static final int MAPS_PER_SESSION = 8;
     private static final int MAPS_OF_A_NODE = 2_000;
 
@@ -137,9 +137,9 @@ final class MemoryChecks {
         final int devices = Math.max(0, host.lines("/proc/swaps").size() - 1);
         final long swappiness = host.number("/proc/sys/vm/swappiness").orElse(60);
         return Finding.okOrWarning(
-                devices == 0 || swappiness <= MOST_SWAPPINESS || !wanted.lowLatency(),
+                devices == 0 || swappiness <= MAX_SWAPPINESS || !wanted.lowLatency(),
                 devices == 0 ? "none" : devices + " devices, swappiness " + swappiness,
-                "none, or vm.swappiness at most " + MOST_SWAPPINESS,
+                "none, or vm.swappiness at most " + MAX_SWAPPINESS,
                 "swapoff -a, or sysctl vm.swappiness=1; MemorySwapMax=0 in the systemd unit");
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** Uses the disk, for at most a second. */
 final class RealDisk implements Disk {
     private static final int RECORD_LENGTH = 256;
-    private static final int MOST_RECORDS = 1_000;
+    private static final int MAX_RECORDS = 1_000;
     private static final int WARM_UP = 20;
     private static final long LONGEST_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -36,7 +36,7 @@ final class RealDisk implements Disk {
         final Path file = Files.createTempFile(directory, "berth-doctor", ".probe");
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             // The archive writes into files of full length.
-            channel.write(ByteBuffer.allocate(RECORD_LENGTH * (MOST_RECORDS + WARM_UP)), 0);
+            channel.write(ByteBuffer.allocate(RECORD_LENGTH * (MAX_RECORDS + WARM_UP)), 0);
             channel.force(true);
             return time(channel);
         } finally {
@@ -46,10 +46,10 @@ final class RealDisk implements Disk {
 
     private static long[] time(final FileChannel channel) throws IOException {
         final ByteBuffer record = ByteBuffer.allocateDirect(RECORD_LENGTH);
-        final long[] times = new long[MOST_RECORDS];
+        final long[] times = new long[MAX_RECORDS];
         final long beganNs = System.nanoTime();
         int count = 0;
-        for (int i = -WARM_UP; i < MOST_RECORDS; i++) {
+        for (int i = -WARM_UP; i < MAX_RECORDS; i++) {
             record.clear();
             final long startNs = System.nanoTime();
             channel.write(record, (long) (i + WARM_UP) * RECORD_LENGTH);

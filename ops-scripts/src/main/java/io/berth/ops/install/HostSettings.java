@@ -26,7 +26,7 @@ public final class HostSettings {
     /** Whom the services run as. */
     private static final String USER = "berth";
 
-    private static final int MOST_BYTES = 4 << 20;
+    private static final int MAX_BYTES = 4 << 20;
 
     private final Path file;
     private final ProcessProperties stored;
@@ -88,7 +88,7 @@ public final class HostSettings {
                     isNew()
                             ? List.of(
                                     "# Berth's configuration.md lists all keys. Changes take effect at the next start.")
-                            : TextFile.lines(file, MOST_BYTES));
+                            : TextFile.lines(file, MAX_BYTES));
             PropertiesFile.update(draft, news);
             final ProcessProperties written = read(draft);
             news.forEach(

@@ -19,11 +19,11 @@ import java.util.TreeMap;
  */
 public final class LocalClusterContext {
     /** Most nodes or workers of a local cluster. */
-    public static final int MOST_PROCESSES = 7;
+    public static final int MAX_PROCESSES = 7;
 
     private static final Set<String> PROFILES = Set.of("dev", "low-latency");
     private static final Set<String> FAILOVER_PROFILES = Set.of("default", "fast");
-    private static final int MOST_MEMORY_MB = 16 * 1024 * 1024;
+    private static final int MAX_MEMORY_MB = 16 * 1024 * 1024;
 
     private static final String NODES = "nodes";
     private static final String WORKERS = "workers";
@@ -105,7 +105,7 @@ public final class LocalClusterContext {
         return nodes;
     }
 
-    /** Number of workers, 0 to {@value #MOST_PROCESSES}; 3 by default. */
+    /** Number of workers, 0 to {@value #MAX_PROCESSES}; 3 by default. */
     public LocalClusterContext workers(final int count) {
         workers = count;
         given.add(WORKERS);
@@ -355,18 +355,18 @@ public final class LocalClusterContext {
      */
     public LocalClusterContext conclude() {
         check(
-                nodes >= 1 && nodes <= MOST_PROCESSES && nodes % 2 == 1,
+                nodes >= 1 && nodes <= MAX_PROCESSES && nodes % 2 == 1,
                 "nodes must be 1, 3, 5 or 7, not " + nodes);
         check(
-                workers >= 0 && workers <= MOST_PROCESSES,
-                "workers must be 0 to " + MOST_PROCESSES + ", not " + workers);
+                workers >= 0 && workers <= MAX_PROCESSES,
+                "workers must be 0 to " + MAX_PROCESSES + ", not " + workers);
         check(PROFILES.contains(profile), "profile must be dev or low-latency, not " + profile);
         check(
                 FAILOVER_PROFILES.contains(failoverProfile),
                 "fail-over profile must be default or fast, not " + failoverProfile);
         check(
-                workerMemoryMb >= 1 && workerMemoryMb <= MOST_MEMORY_MB,
-                "memory of a worker must be 1 to " + MOST_MEMORY_MB + " MB, not " + workerMemoryMb);
+                workerMemoryMb >= 1 && workerMemoryMb <= MAX_MEMORY_MB,
+                "memory of a worker must be 1 to " + MAX_MEMORY_MB + " MB, not " + workerMemoryMb);
         check(
                 workerMaxSandboxes >= 1,
                 "a worker must allow at least 1 sandbox, not " + workerMaxSandboxes);

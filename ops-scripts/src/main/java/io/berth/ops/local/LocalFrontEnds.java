@@ -39,7 +39,7 @@ public final class LocalFrontEnds {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
     private static final int PROBE_LIMIT_MS = 1_000;
-    private static final int MOST_TRIES = 5;
+    private static final int MAX_TRIES = 5;
 
     private final LocalCluster cluster;
     private final LocalClusterContext context;
@@ -175,7 +175,7 @@ public final class LocalFrontEnds {
             for (final LocalProcess process : processes) {
                 final int given = process == processes.get(0) ? context.httpPort() : 0;
                 // Another cluster that starts now may take the port first.
-                for (int i = 0; i < MOST_TRIES && !process.isRunning(); i++) {
+                for (int i = 0; i < MAX_TRIES && !process.isRunning(); i++) {
                     startAt(process, given);
                     if (given != 0 || process.exitCode().orElse(0) == BerthFrontEnd.USAGE) {
                         break;

@@ -30,7 +30,7 @@ public final class TopScreen {
     /** Workers tell of booked runs once a second: a shorter time would make rates jump. */
     private static final Duration WINDOW = Duration.ofSeconds(10);
 
-    private static final int MOST_PROBLEMS = 4;
+    private static final int MAX_PROBLEMS = 4;
 
     /** Of the widest table without its names. */
     private static final int NUMBERS_WIDTH = 56;
@@ -77,7 +77,7 @@ public final class TopScreen {
         if (cell != null) {
             addProblems(cell, rates, problems);
         }
-        cut(problems, Math.max(MOST_PROBLEMS, rows / 6)).forEach(line -> lines.add(WRONG + line));
+        cut(problems, Math.max(MAX_PROBLEMS, rows / 6)).forEach(line -> lines.add(WRONG + line));
         if (problems.isEmpty()) {
             lines.add("warnings  none");
         }

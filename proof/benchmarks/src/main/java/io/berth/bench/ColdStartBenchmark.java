@@ -11,7 +11,7 @@ import org.openjdk.jmh.annotations.TearDown;
  * placement, Completed, the end of a keep-alive of a millisecond, StopSandbox, Stopped.
  */
 public class ColdStartBenchmark extends FleetBenchmark {
-    private static final int MOST_FUNCTIONS = 1_000;
+    private static final int MAX_FUNCTIONS = 1_000;
     private static final long STEP_NS = 10_000;
     private static final int MEMORY_MB = 16;
     private static final long NONE_RESERVED = PlacementCommands.FunctionSettings.NONE_RESERVED;
@@ -24,7 +24,7 @@ public class ColdStartBenchmark extends FleetBenchmark {
     public void build() {
         super.build();
         firstFunction = fleet.functions;
-        functions = Math.min(MOST_FUNCTIONS, fleet.plan.functions());
+        functions = Math.min(MAX_FUNCTIONS, fleet.plan.functions());
         for (int i = 0; i < functions; i++) {
             fleet.addFunction(
                     LargeWorker.settings(

@@ -9,7 +9,7 @@ import org.openjdk.jmh.annotations.Benchmark;
  */
 public class InFlightPairBenchmark extends PairBenchmark {
     private static final int SANDBOXES_PER_RUN = 100;
-    private static final int MOST_IN_FLIGHT = 1_000;
+    private static final int MAX_IN_FLIGHT = 1_000;
 
     private AccessSequence sequence;
 
@@ -17,7 +17,7 @@ public class InFlightPairBenchmark extends PairBenchmark {
     public void build() {
         super.build();
         sequence = new AccessSequence(Access.UNIFORM, fleet.plan.functions());
-        final int inFlight = Math.min(MOST_IN_FLIGHT, sandboxes / SANDBOXES_PER_RUN);
+        final int inFlight = Math.min(MAX_IN_FLIGHT, sandboxes / SANDBOXES_PER_RUN);
         for (int i = 0; i < inFlight; i++) {
             fleet.advance(HALF_STEP_NS);
             fleet.invoke(sequence.next());

@@ -8,14 +8,14 @@ import org.openjdk.jmh.annotations.Benchmark;
  * that function, which wakes the first of them: two entries of the log. The functions in turn.
  */
 public class QueueAndWakeBenchmark extends PairBenchmark {
-    private static final int MOST_FUNCTIONS = 200;
+    private static final int MAX_FUNCTIONS = 200;
     private static final int LIMIT = 2;
     private static final int WAITING = 8;
 
     @Override
     public void build() {
         super.build();
-        final int functions = Math.min(MOST_FUNCTIONS, fleet.plan.functions());
+        final int functions = Math.min(MAX_FUNCTIONS, fleet.plan.functions());
         for (int function = 0; function < functions; function++) {
             limit(function);
             for (int i = 0; i < LIMIT + WAITING; i++) {

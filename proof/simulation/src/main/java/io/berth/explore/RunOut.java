@@ -14,7 +14,7 @@ final class RunOut {
     /** Every grace, deadline, time limit and margin of a scenario, and some more. */
     private static final long LONGEST_NS = 30 * SECOND;
 
-    private static final int MOST_DELIVERIES = 10_000;
+    private static final int MAX_DELIVERIES = 10_000;
 
     private final SmallWorld world;
 
@@ -39,7 +39,7 @@ final class RunOut {
 
     /** Delivers what is under way, and lets sandboxes start and runs end, at this instant. */
     void deliverAll() {
-        for (int i = 0; i < MOST_DELIVERIES; i++) {
+        for (int i = 0; i < MAX_DELIVERIES; i++) {
             final Choice next = firstOrdinary(world.choices());
             if (next == null) {
                 return;

@@ -24,7 +24,7 @@ final class SmallLog {
     private static final long EPOCH_NS = 1_700_000_000L * SECOND;
 
     /** More timers than this at one instant: the state machine does not come to rest. */
-    private static final int MOST_TIMERS = 1_000;
+    private static final int MAX_TIMERS = 1_000;
 
     private final SmallWorld world;
     private final CallRecorder<PlacementCommands> recorder =
@@ -232,7 +232,7 @@ final class SmallLog {
             if (timerId < 0) {
                 break;
             }
-            if (i == MOST_TIMERS) {
+            if (i == MAX_TIMERS) {
                 throw new CheckFailure("timers without end at one instant");
             }
             timers.remove(timerId);

@@ -37,7 +37,7 @@ final class SmallWorld {
     private static final long MINUTE_NS = 60 * SECOND;
 
     /** More turns than this at one instant: something does not come to rest. */
-    private static final int MOST_TURNS = 500;
+    private static final int MAX_TURNS = 500;
 
     final Scenario scenario;
     final Tampering tampering;
@@ -469,7 +469,7 @@ final class SmallWorld {
     /** What is done at this instant without anybody's choice. */
     private void settle() {
         for (int turn = 0; ; turn++) {
-            if (turn == MOST_TURNS) {
+            if (turn == MAX_TURNS) {
                 throw new CheckFailure("something does not come to rest");
             }
             boolean again = false;

@@ -25,7 +25,7 @@ class BookedCallsTest {
     private static final int CALLERS = 8;
 
     /** Of a first call, and a few for each caller. */
-    private static final long MOST_PLACEMENTS = 5 * CALLERS;
+    private static final long MAX_PLACEMENTS = 5 * CALLERS;
 
     private static final byte[] NO_TIME = "0".getBytes(StandardCharsets.US_ASCII);
 
@@ -52,7 +52,7 @@ class BookedCallsTest {
             final CellStatus after = fleet.status();
             final long placements = placements(after) - placements(before);
             assertTrue(
-                    placements <= MOST_PLACEMENTS,
+                    placements <= MAX_PLACEMENTS,
                     () -> placements + " placements for " + 2 * CALLS + " calls: " + after);
             fleet.awaitNothingHeld(Duration.ofSeconds(20));
             fleet.assertSound();

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 /** Cells with many sessions, and with more than they take. */
 @Tag("long")
 class ManySessionsTest {
-    private static final int MOST_SESSIONS = 3;
+    private static final int MAX_SESSIONS = 3;
 
     @Test
     @Timeout(180)
@@ -60,12 +60,12 @@ class ManySessionsTest {
                                 .nodes(1)
                                 .workers(0)
                                 .nodeProperty(
-                                        "berth.sessions.max", Integer.toString(MOST_SESSIONS)))) {
+                                        "berth.sessions.max", Integer.toString(MAX_SESSIONS)))) {
             cluster.startNodes();
             cluster.awaitLeader(Duration.ofSeconds(60));
             try {
                 InvocationResult last = null;
-                for (int i = 0; i < MOST_SESSIONS + 1; i++) {
+                for (int i = 0; i < MAX_SESSIONS + 1; i++) {
                     final BerthClient client = BerthClient.connect(cluster.ingress());
                     clients.add(client);
                     last =
@@ -77,7 +77,7 @@ class ManySessionsTest {
                                     .get(60, TimeUnit.SECONDS);
                     assertEquals(ClientEnd.NOT_RUN, last.end());
                     assertTrue(
-                            i == MOST_SESSIONS || last.reason() == EndReason.UNKNOWN_FUNCTION,
+                            i == MAX_SESSIONS || last.reason() == EndReason.UNKNOWN_FUNCTION,
                             last::toString);
                 }
                 assertEquals(
@@ -88,14 +88,14 @@ class ManySessionsTest {
                 try {
                     operators.add(AdminSession.connect(cluster.ingress()));
                     final SessionUse sessions = operators.get(0).status().sessions();
-                    assertEquals(MOST_SESSIONS + 1, sessions.open());
-                    assertEquals(MOST_SESSIONS, sessions.hosts().get(0).callers());
+                    assertEquals(MAX_SESSIONS + 1, sessions.open());
+                    assertEquals(MAX_SESSIONS, sessions.hosts().get(0).callers());
                     final CheckFailed refusal =
                             assertThrows(
                                     CheckFailed.class,
                                     () -> {
-                                        for (int i = MOST_SESSIONS;
-                                                i < new SessionLimits(MOST_SESSIONS).ceiling();
+                                        for (int i = MAX_SESSIONS;
+                                                i < new SessionLimits(MAX_SESSIONS).ceiling();
                                                 i++) {
                                             operators.add(
                                                     AdminSession.connect(

@@ -22,7 +22,7 @@ import java.util.function.LongFunction;
 final class ControlConnections {
     // Their product is what strangers can make a worker hold.
     static final int MOST = 2_048;
-    static final int MOST_QUESTION_BYTES = 16 << 10;
+    static final int MAX_QUESTION_BYTES = 16 << 10;
 
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(
@@ -48,7 +48,7 @@ final class ControlConnections {
         channel.pipeline()
                 .addLast(
                         new HttpServerCodec(),
-                        new HttpObjectAggregator(MOST_QUESTION_BYTES),
+                        new HttpObjectAggregator(MAX_QUESTION_BYTES),
                         new ChunkedWriteHandler(),
                         new ControlHandler(challenges, keys, routes));
         loop.register(channel);

@@ -13,7 +13,7 @@ import java.time.Instant;
  */
 public final class LineFormat {
     /** A longer text goes on in the next line. */
-    static final int MOST_TEXT_BYTES = 64 << 10;
+    static final int MAX_TEXT_BYTES = 64 << 10;
 
     static final byte[] NO_CALL = {' '};
 

@@ -34,7 +34,7 @@ public final class LinesBackwards implements AutoCloseable {
         while (start > 0 && byteAt(start - 1) != '\n') {
             start--;
         }
-        final int length = (int) Math.min(end - start, 4L * LineFormat.MOST_TEXT_BYTES);
+        final int length = (int) Math.min(end - start, 4L * LineFormat.MAX_TEXT_BYTES);
         end = start - 1;
         if (start + length <= blockStart + blockLength) {
             return new String(block, (int) (start - blockStart), length, StandardCharsets.UTF_8);

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 /** The time of lines. It does not go back, so it tells a reader where to go on. Any thread. */
 final class LogClock {
     /** A clock that is set back by more was wrong, and is not waited for. */
-    private static final long MOST_AHEAD_MS = 60_000;
+    private static final long MAX_AHEAD_MS = 60_000;
 
     private final LongSupplier wallMs;
     private long lastMs;
@@ -16,7 +16,7 @@ final class LogClock {
 
     synchronized long nowMs() {
         final long nowMs = wallMs.getAsLong();
-        if (nowMs > lastMs || lastMs - nowMs > MOST_AHEAD_MS) {
+        if (nowMs > lastMs || lastMs - nowMs > MAX_AHEAD_MS) {
             lastMs = nowMs;
         }
         return lastMs;

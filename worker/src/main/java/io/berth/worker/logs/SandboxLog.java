@@ -116,7 +116,7 @@ public final class SandboxLog implements AutoCloseable {
 
     /** A long line is cut between two characters. */
     private static boolean fits(final int length, final byte next) {
-        return length < LineFormat.MOST_TEXT_BYTES - (Tail.continuesCharacter(next) ? 0 : 3);
+        return length < LineFormat.MAX_TEXT_BYTES - (Tail.continuesCharacter(next) ? 0 : 3);
     }
 
     private void finishLine() {

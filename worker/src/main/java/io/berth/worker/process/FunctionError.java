@@ -21,7 +21,7 @@ import java.util.Map;
  */
 record FunctionError(String type, String message, byte[] body) {
     /** A longer body is replaced by one with the start of its message. */
-    static final int MOST_BYTES = PayloadLimits.INLINE;
+    static final int MAX_BYTES = PayloadLimits.INLINE;
 
     private static final int MOST_CHARS = 4_096;
 
@@ -80,7 +80,7 @@ record FunctionError(String type, String message, byte[] body) {
         } catch (final IOException ignored) {
             // No JSON, or cut: what was read up to there counts.
         }
-        return body.length == 0 || body.length > MOST_BYTES
+        return body.length == 0 || body.length > MAX_BYTES
                 ? of(type, message)
                 : new FunctionError(type, message, body);
     }

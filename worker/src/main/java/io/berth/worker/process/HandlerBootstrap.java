@@ -28,7 +28,7 @@ public final class HandlerBootstrap {
     private static final String NEXT =
             "GET /2018-06-01/runtime/invocation/next HTTP/1.1\r\nHost: berth\r\n\r\n";
     private static final int MOST_CHARS = 4_096;
-    private static final int MOST_FRAMES = 100;
+    private static final int MAX_FRAMES = 100;
 
     private final String functionName;
     private final int functionVersion;
@@ -163,7 +163,7 @@ public final class HandlerBootstrap {
         problem.printStackTrace();
         final StringJoiner frames = new StringJoiner(",");
         Arrays.stream(problem.getStackTrace())
-                .limit(MOST_FRAMES)
+                .limit(MAX_FRAMES)
                 .takeWhile(frame -> !frame.getClassName().equals(HandlerBootstrap.class.getName()))
                 .forEach(frame -> frames.add(quoted(frame.toString())));
         final String type = problem.getClass().getName();

@@ -11,7 +11,7 @@ import java.util.zip.ZipFile;
 /** Lambda's client for Java starts without its handler's class, and then fails each call. */
 final class HandlerClass {
     /** The index of a jar is read into the worker's heap. */
-    private static final long MOST_JAR_BYTES = 8 << 20;
+    private static final long MAX_JAR_BYTES = 8 << 20;
 
     private HandlerClass() {}
 
@@ -32,7 +32,7 @@ final class HandlerClass {
         for (final Path jar :
                 Files.isDirectory(directory) ? FileTrees.list(directory) : List.<Path>of()) {
             if (jar.toString().toLowerCase(Locale.ROOT).endsWith(".jar")
-                    && (Files.size(jar) > MOST_JAR_BYTES || holds(jar, file))) {
+                    && (Files.size(jar) > MAX_JAR_BYTES || holds(jar, file))) {
                 return true;
             }
         }

@@ -248,7 +248,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
             close(); // it may never end
         } else if (upload != null) {
             upload.add(content);
-        } else if (body.size() <= FunctionError.MOST_BYTES) {
+        } else if (body.size() <= FunctionError.MAX_BYTES) {
             body.writeBytes(ByteBufUtil.getBytes(content));
         }
     }

@@ -52,7 +52,7 @@ final class RuntimeSession {
     private static final int SPARE_CONNECTIONS = 16;
 
     /** Connections and requests from one call to the next: the event loop is everybody's. */
-    private static final int MOST_REQUESTS = 2_000;
+    private static final int MAX_REQUESTS = 2_000;
 
     /** What dash and bash say of a file that is there, but needs one that is not. */
     private static final Pattern NO_INTERPRETER =
@@ -359,12 +359,12 @@ final class RuntimeSession {
     }
 
     void countRequest() {
-        if (++requests > MOST_REQUESTS) {
+        if (++requests > MAX_REQUESTS) {
             endFor(
                     FunctionError.of(
                             "Runtime.TooManyRequests",
                             "Runtime asked its API "
-                                    + MOST_REQUESTS
+                                    + MAX_REQUESTS
                                     + " times without taking a call"));
         }
     }

@@ -26,7 +26,7 @@ final class ResultSender {
     private static final long FORSAKEN_NS = 3_000_000_000L;
 
     /** Above so many budgets even results that are being fetched are dropped. */
-    private static final int MOST_BUDGETS = 4;
+    private static final int MAX_BUDGETS = 4;
 
     final Collectors collectors;
     private final Registration registration;
@@ -175,7 +175,7 @@ final class ResultSender {
         for (int i = underWay.size() - 1; i >= 0 && bytes > budget; i--) {
             final Delivery delivery = underWay.get(i);
             if (delivery.end != null
-                    && (nowNs - delivery.heardNs >= FORSAKEN_NS || bytes / MOST_BUDGETS > budget)) {
+                    && (nowNs - delivery.heardNs >= FORSAKEN_NS || bytes / MAX_BUDGETS > budget)) {
                 results.drop(delivery.end);
             }
         }

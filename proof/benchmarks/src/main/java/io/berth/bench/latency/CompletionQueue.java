@@ -13,7 +13,7 @@ final class CompletionQueue {
 
     private static final long GATHER_NS = TimeUnit.MICROSECONDS.toNanos(500);
     private static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final int CAPACITY = 2 * OperationDriver.MOST_OUTSTANDING;
+    private static final int CAPACITY = 2 * OperationDriver.MAX_OUTSTANDING;
 
     private final long[] items = new long[CAPACITY];
     private long added;

@@ -11,8 +11,8 @@ public final class LatencyTargets {
     private static final String ECHO = "echo";
     private static final String INVOKE = "invoke";
     private static final String UDP = "udp";
-    private static final double MOST_P50 = 1.10;
-    private static final double MOST_P99 = 1.25;
+    private static final double MAX_P50 = 1.10;
+    private static final double MAX_P99 = 1.25;
     private static final double LEAST_THROUGHPUT = 0.7;
     private static final double UDP_SHARE = 1.5;
     private static final double LEAST_THROUGHPUT_OF_BOOKED = 0.25;
@@ -20,8 +20,8 @@ public final class LatencyTargets {
     /** What is neither a floor nor replicated: no peer at the same durability. */
     private static final String UNREPLICATED = "unreplicated";
 
-    private static final double MOST_P50_OF_PEER = 0.4;
-    private static final double MOST_P50_OF_SYNCED_PEER = 0.6;
+    private static final double MAX_P50_OF_PEER = 0.4;
+    private static final double MAX_P50_OF_SYNCED_PEER = 0.6;
     private static final double LEAST_THROUGHPUT_OF_PEER = 3;
     private static final double LEAST_THROUGHPUT_OF_SYNCED_PEER = 1.2;
 
@@ -36,8 +36,8 @@ public final class LatencyTargets {
         final List<Target> targets = new ArrayList<>();
         for (final ModeRatio ratio : report.ratios()) {
             if (ratio.of().equals(DECISION) && ratio.to().equals(ECHO)) {
-                targets.add(most("p50", ratio, ratio.p50(), MOST_P50));
-                targets.add(most("p99", ratio, ratio.p99(), MOST_P99));
+                targets.add(most("p50", ratio, ratio.p50(), MAX_P50));
+                targets.add(most("p99", ratio, ratio.p99(), MAX_P99));
                 if (ratio.load().mode() == Load.Mode.WINDOW) {
                     targets.add(leastThroughput(ratio, LEAST_THROUGHPUT));
                 }
@@ -72,7 +72,7 @@ public final class LatencyTargets {
                         "p50",
                         ratio,
                         ratio.p50(),
-                        isSynced ? MOST_P50_OF_SYNCED_PEER : MOST_P50_OF_PEER);
+                        isSynced ? MAX_P50_OF_SYNCED_PEER : MAX_P50_OF_PEER);
     }
 
     private static Target most(

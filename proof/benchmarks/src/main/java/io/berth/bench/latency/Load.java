@@ -37,7 +37,7 @@ public record Load(Mode mode, long ratePerS, int window, long durationNs) {
                         && (mode == Mode.OPEN) == ratePerS > 0
                         && (mode == Mode.WINDOW) == window > 0
                         && ratePerS <= 10_000_000
-                        && window <= OperationDriver.MOST_OUTSTANDING;
+                        && window <= OperationDriver.MAX_OUTSTANDING;
         if (!valid) {
             throw new IllegalArgumentException(
                     mode + " " + ratePerS + "/s " + window + " for " + durationNs + " ns");

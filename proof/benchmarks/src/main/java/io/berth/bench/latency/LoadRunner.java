@@ -12,7 +12,7 @@ import org.agrona.concurrent.NanoClock;
 public final class LoadRunner {
     private static final long DRAIN_LIMIT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final int SLOT_BITS =
-            Integer.numberOfTrailingZeros(OperationDriver.MOST_OUTSTANDING);
+            Integer.numberOfTrailingZeros(OperationDriver.MAX_OUTSTANDING);
 
     /**
      * A socket can't be waited for less than a millisecond. An operation that falls due until an
@@ -67,7 +67,7 @@ public final class LoadRunner {
         this.clock = clock;
         this.drainLimitNs = drainLimitNs;
         final int most = driver.mostOutstanding();
-        if (most < 1 || most > OperationDriver.MOST_OUTSTANDING) {
+        if (most < 1 || most > OperationDriver.MAX_OUTSTANDING) {
             throw new IllegalArgumentException("most outstanding: " + most);
         }
         operations = new long[most];

@@ -9,10 +9,10 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public interface OperationDriver extends AutoCloseable {
     /** Largest {@link #mostOutstanding}. */
-    int MOST_OUTSTANDING = 1 << 16;
+    int MAX_OUTSTANDING = 1 << 16;
 
     /**
-     * Operations that may be open at a time, 1 to {@link #MOST_OUTSTANDING}; at least 256 so that a
+     * Operations that may be open at a time, 1 to {@link #MAX_OUTSTANDING}; at least 256 so that a
      * window can be filled.
      */
     int mostOutstanding();
@@ -46,7 +46,7 @@ public interface OperationDriver extends AutoCloseable {
 
     /** 0 to {@link #mostOutstanding} - 1: an index for tables of what is open. */
     static int slot(final long operation) {
-        return (int) (operation & MOST_OUTSTANDING - 1);
+        return (int) (operation & MAX_OUTSTANDING - 1);
     }
 
     @Override

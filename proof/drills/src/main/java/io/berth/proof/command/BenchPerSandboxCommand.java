@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
             "The floor has a synthetic sandbox for each call. Starts one node and one worker."
         })
 public final class BenchPerSandboxCommand extends ReportingCommand {
-    private static final double MOST_RATIO = 1.2;
+    private static final double MAX_RATIO = 1.2;
 
     @Option(
             names = "--calls",
@@ -68,6 +68,6 @@ public final class BenchPerSandboxCommand extends ReportingCommand {
         if (row.perSandbox() == 1) {
             return "-";
         }
-        return MOST_RATIO + (row.ratio().median() <= MOST_RATIO ? " met" : " MISSED");
+        return MAX_RATIO + (row.ratio().median() <= MAX_RATIO ? " met" : " MISSED");
     }
 }

@@ -85,7 +85,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             names = "--fleet",
             paramLabel = "N",
             description = "Number of workers of the drill 'fleet', 1 to 240 (default: 240).")
-    private int fleet = SyntheticFleet.MOST_WORKERS;
+    private int fleet = SyntheticFleet.MAX_WORKERS;
 
     @Option(
             names = "--rounds",
@@ -134,7 +134,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             return;
         }
         Checks.range("--rate", rate, 10, 10_000);
-        Checks.range("--fleet", fleet, 1, SyntheticFleet.MOST_WORKERS);
+        Checks.range("--fleet", fleet, 1, SyntheticFleet.MAX_WORKERS);
         Checks.range("--per-sandbox", perSandbox, 1, AdminClient.MAX_PER_SANDBOX);
         Checks.range("--rounds", roundsOr(0), 0, 1_000);
         Checks.check(

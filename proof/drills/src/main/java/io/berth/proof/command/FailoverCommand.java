@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
                     + "differ, or a calm run (--kills 0) had an election."
         })
 public final class FailoverCommand extends ReportingCommand implements ProofCommand {
-    private static final int MOST_ROUNDS = 10_000;
-    private static final int MOST_PER_SECOND = 50_000;
+    private static final int MAX_ROUNDS = 10_000;
+    private static final int MAX_PER_SECOND = 50_000;
     private static final Duration SHORTEST_STALL = Duration.ofMillis(100);
     private static final Duration LONGEST_STALL = Duration.ofMinutes(5);
 
@@ -157,9 +157,9 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
 
     private FailoverSettings settings() {
         final int rounds = kills == null ? (soak.isZero() ? 5 : 0) : kills;
-        Checks.range("--kills", rounds, 0, MOST_ROUNDS);
-        Checks.range("--snapshot-every", snapshotEvery, 0, MOST_ROUNDS);
-        Checks.range("--rate", rate, 1, MOST_PER_SECOND);
+        Checks.range("--kills", rounds, 0, MAX_ROUNDS);
+        Checks.range("--snapshot-every", snapshotEvery, 0, MAX_ROUNDS);
+        Checks.range("--rate", rate, 1, MAX_PER_SECOND);
         Checks.check(rounds > 0 || !soak.isZero(), "--kills 0 without --soak leaves nothing to do");
         Checks.check(
                 stall.compareTo(SHORTEST_STALL) >= 0 && stall.compareTo(LONGEST_STALL) <= 0,

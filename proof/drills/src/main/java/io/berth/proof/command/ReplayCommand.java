@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "Exits with 1 unless the generator kept up, every call has an end, none is lost, and enough completed."
         })
 public final class ReplayCommand extends ReportingCommand implements ProofCommand {
-    private static final long MOST_INVOCATIONS = 50_000_000;
+    private static final long MAX_INVOCATIONS = 50_000_000;
 
     @Parameters(
             paramLabel = "TRACE_DIR",
@@ -215,10 +215,10 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
                         .mapToLong(function -> function.invocations(fromMinute, minutes))
                         .sum();
         Checks.check(
-                count <= MOST_INVOCATIONS,
+                count <= MAX_INVOCATIONS,
                 String.format(
                         "the slice has %s invocations, at most %s are replayed at once: see --from and --to",
-                        count, MOST_INVOCATIONS));
+                        count, MAX_INVOCATIONS));
         return Checks.valid(
                 () ->
                         ReplayPlan.of(

@@ -14,9 +14,9 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The calls of {@code berth soak}. */
 final class SoakLoadOptions {
-    private static final int MOST_FUNCTIONS = 100_000;
-    private static final int MOST_TENANTS = 1_000;
-    private static final int MOST_PAYLOAD = 65_536;
+    private static final int MAX_FUNCTIONS = 100_000;
+    private static final int MAX_TENANTS = 1_000;
+    private static final int MAX_PAYLOAD = 65_536;
     private static final double HIGHEST_EXPONENT = 5;
     private static final double HIGHEST_FACTOR = 100;
 
@@ -121,15 +121,15 @@ final class SoakLoadOptions {
         Checks.check(
                 length.compareTo(Duration.ofSeconds(1)) >= 0, "--duration is 1 second to 168h");
         Checks.check(warmUp.compareTo(Duration.ofHours(1)) <= 0, "--warm-up is 0 to 1h");
-        Checks.range("--functions", functions, 1, MOST_FUNCTIONS);
-        Checks.range("--tenants", tenants, 1, MOST_TENANTS);
+        Checks.range("--functions", functions, 1, MAX_FUNCTIONS);
+        Checks.range("--tenants", tenants, 1, MAX_TENANTS);
         Checks.check(
                 zipf == null || zipf > 0 && zipf <= HIGHEST_EXPONENT, "--zipf is above 0, to 5");
         Checks.check(coldRatio >= 0 && coldRatio <= 0.5, "--cold-ratio is 0 to 0.5");
         Checks.check(
                 payloadBytes == Long.BYTES
                         || payloadBytes >= SyntheticPayload.MIN_ECHO_LENGTH
-                                && payloadBytes <= MOST_PAYLOAD,
+                                && payloadBytes <= MAX_PAYLOAD,
                 "--payload-bytes is 8, or 24 to 65536");
         if (seed == null) {
             seed = (long) ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
@@ -142,7 +142,7 @@ final class SoakLoadOptions {
                 Checks.valid(() -> new RateShape(rate, warmUp, length, ramp(), bursts()));
         final int cold = SoakTool.coldFunctions(shape.peakRate(), coldRatio);
         Checks.check(
-                functions + cold <= MOST_FUNCTIONS,
+                functions + cold <= MAX_FUNCTIONS,
                 "--cold-ratio at this rate takes "
                         + cold
                         + " functions beside --functions: more than 100000 in all");

@@ -38,7 +38,7 @@ public final class Drills {
                     WorkerDrills.zoneLoss(),
                     ClientDrills.kill(TEN_S, TEN_S),
                     ClientDrills.sessions(ClientDrills.SESSIONS),
-                    FleetDrill.of(SyntheticFleet.MOST_WORKERS),
+                    FleetDrill.of(SyntheticFleet.MAX_WORKERS),
                     RestoreDrill.of(true),
                     PowerLossDrill.of(PowerLossDrill.ROUNDS),
                     CorruptionDrill.of(CorruptionDrill.CASES),

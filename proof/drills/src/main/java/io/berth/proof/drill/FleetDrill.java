@@ -47,7 +47,7 @@ public final class FleetDrill {
 
     private FleetDrill() {}
 
-    /** Returns the drill with this many workers, at most {@link SyntheticFleet#MOST_WORKERS}. */
+    /** Returns the drill with this many workers, at most {@link SyntheticFleet#MAX_WORKERS}. */
     public static Drill of(final int workers) {
         return new Drill(
                 NAME,

@@ -36,7 +36,7 @@ public final class NodeDrills {
     private static final Duration LATE_LIMIT = Duration.ofSeconds(5);
     private static final int BURST = 2_000;
     private static final int BURST_UNDER_WAY = 300;
-    private static final int MOST_ROUNDS = 6;
+    private static final int MAX_ROUNDS = 6;
     private static final Duration DEADLINE = Duration.ofSeconds(3);
     private static final Duration SLOT_TIME = Duration.ofSeconds(2);
     private static final long UNDER_WAY_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -154,7 +154,7 @@ public final class NodeDrills {
             late += lateNow;
             ctx.checkAllRan(burst);
             ctx.step("round %d: %d late answers, dropped", round, lateNow);
-        } while (wantsLateAnswers && late == 0 && round < MOST_ROUNDS);
+        } while (wantsLateAnswers && late == 0 && round < MAX_ROUNDS);
         load.stop();
         ctx.checkAllRan(booked);
         ctx.measured("rounds", round);
@@ -163,7 +163,7 @@ public final class NodeDrills {
         ctx.check(
                 late > 0 || !wantsLateAnswers,
                 "the drill has late answers to show",
-                "none in " + MOST_ROUNDS + " rounds");
+                "none in " + MAX_ROUNDS + " rounds");
         ctx.checkAllRan(load);
         ctx.checkNoneGone(sandboxes);
     }

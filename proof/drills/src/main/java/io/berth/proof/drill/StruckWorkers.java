@@ -20,9 +20,9 @@ import java.util.stream.LongStream;
 
 /** Some workers that are struck and come back, as the cell and the callers see it. */
 final class StruckWorkers {
-    private static final long MOST_UNTIL_NOTHING_NEW_MS = 3_000;
-    private static final long MOST_UNTIL_TOLD_MS = 6_000;
-    private static final int MOST_LOADS = 5;
+    private static final long MAX_UNTIL_NOTHING_NEW_MS = 3_000;
+    private static final long MAX_UNTIL_TOLD_MS = 6_000;
+    private static final int MAX_LOADS = 5;
 
     private final DrillContext ctx;
     private final Set<String> names;
@@ -164,11 +164,11 @@ final class StruckWorkers {
         ctx.measured("newTerms", ctx.cluster().newestTerm() - termBefore);
         ctx.check(!lost.isEmpty(), "runs are lost", "none was, so nothing was shown");
         ctx.checkTime(
-                placedMs <= MOST_UNTIL_NOTHING_NEW_MS,
+                placedMs <= MAX_UNTIL_NOTHING_NEW_MS,
                 "nothing new is placed there within 3 s",
                 "the last one came after " + placedMs + " ms");
         ctx.checkTime(
-                toldMs <= MOST_UNTIL_TOLD_MS,
+                toldMs <= MAX_UNTIL_TOLD_MS,
                 "LOST is told within 6 s",
                 "the last one was told after " + toldMs + " ms");
     }
@@ -197,7 +197,7 @@ final class StruckWorkers {
         int served = 0;
         // A worker's first process starts late. By then others may hold a whole load under
         // bookings.
-        while (served == 0 && loads.size() < MOST_LOADS) {
+        while (served == 0 && loads.size() < MAX_LOADS) {
             // Without a zone, load could keep all calls on the other workers of a busy host.
             final DrillLoad load =
                     ctx.loadInZone(

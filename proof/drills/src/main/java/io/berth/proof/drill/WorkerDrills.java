@@ -26,7 +26,7 @@ public final class WorkerDrills {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration WAITS = Duration.ofMinutes(3);
     private static final int SANDBOXES = 6;
-    private static final long MOST_RUN_MS = 3_000;
+    private static final long MAX_RUN_MS = 3_000;
     private static final int ZONES = 3;
 
     private WorkerDrills() {}
@@ -134,7 +134,7 @@ public final class WorkerDrills {
 
         // Long enough that what runs there is still running when it is struck.
         final DrillLoad limited =
-                atLimit(ctx, function, Math.min(MOST_RUN_MS, timeout.toMillis() * 4 / 5));
+                atLimit(ctx, function, Math.min(MAX_RUN_MS, timeout.toMillis() * 4 / 5));
         final List<LocalProcess> victims = busiest(ctx, function, workersOfZone);
         final StruckWorkers struck = new StruckWorkers(ctx, victims);
         final DrillLoad once = ctx.load(half);

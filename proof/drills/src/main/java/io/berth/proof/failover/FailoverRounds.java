@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class FailoverRounds {
     private static final Duration CALM = Duration.ofSeconds(1);
-    private static final int MOST_DELAY_MS = 500;
+    private static final int MAX_DELAY_MS = 500;
 
     private final FailoverSettings settings;
     private final Harness harness;
@@ -59,7 +59,7 @@ public final class FailoverRounds {
         final boolean leads = node == cluster.leader().orElse(-1);
         final LocalProcess process = cluster.node(node);
         // Strikes must not keep step with heartbeats or ticks.
-        harness.pass(Duration.ofMillis(random.nextInt(MOST_DELAY_MS)));
+        harness.pass(Duration.ofMillis(random.nextInt(MAX_DELAY_MS)));
         final long resentBefore = load.counters().invokesResent();
         watch.strike(System.nanoTime());
         final long strikeNs = harness.strike(settings.signal(), process);

@@ -9,10 +9,10 @@ import java.util.function.Consumer;
  * Safe from several threads.
  */
 final class LatencySeries implements Consumer<LoadCall> {
-    private static final int MOST_STEPS = 1 << 14;
+    private static final int MAX_STEPS = 1 << 14;
     private static final long FIRST_STEP_NS = 10_000_000L;
 
-    private final long[] worstNs = new long[MOST_STEPS];
+    private final long[] worstNs = new long[MAX_STEPS];
     private long startNs = Long.MIN_VALUE;
     private long stepNs = FIRST_STEP_NS;
     private int steps;
@@ -27,7 +27,7 @@ final class LatencySeries implements Consumer<LoadCall> {
         if (startNs == Long.MIN_VALUE) {
             startNs = intendedNs;
         }
-        while ((intendedNs - startNs) / stepNs >= MOST_STEPS) {
+        while ((intendedNs - startNs) / stepNs >= MAX_STEPS) {
             halve();
         }
         final int step = (int) (Math.max(0, intendedNs - startNs) / stepNs);
@@ -36,10 +36,10 @@ final class LatencySeries implements Consumer<LoadCall> {
     }
 
     private void halve() {
-        for (int i = 0; i < MOST_STEPS / 2; i++) {
+        for (int i = 0; i < MAX_STEPS / 2; i++) {
             worstNs[i] = Math.max(worstNs[2 * i], worstNs[2 * i + 1]);
         }
-        Arrays.fill(worstNs, MOST_STEPS / 2, MOST_STEPS, 0);
+        Arrays.fill(worstNs, MAX_STEPS / 2, MAX_STEPS, 0);
         stepNs *= 2;
         steps = (steps + 1) / 2;
     }

@@ -34,7 +34,7 @@ public final class DrillClient {
     private static final long READY_INTERVAL_MS = 20;
     private static final long LEAST_IDLE_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long IDLE_OF_A_SESSION_NS = TimeUnit.MICROSECONDS.toNanos(2);
-    private static final long MOST_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MAX_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long HOOK_MARGIN_MS = 20_000;
 
     private final DrillClientSettings settings;
@@ -114,7 +114,7 @@ public final class DrillClient {
                 1,
                 1,
                 TimeUnit.MICROSECONDS.toNanos(1),
-                Math.min(MOST_IDLE_NS, LEAST_IDLE_NS + settings.sessions() * IDLE_OF_A_SESSION_NS));
+                Math.min(MAX_IDLE_NS, LEAST_IDLE_NS + settings.sessions() * IDLE_OF_A_SESSION_NS));
     }
 
     private History history() {

@@ -57,7 +57,7 @@ public final class DrillClientFile implements AutoCloseable {
 
     private static final int HEADER_LENGTH = 4_096;
     private static final int ROW_LENGTH = 32;
-    private static final int MOST_AHEAD = 10_000;
+    private static final int MAX_AHEAD = 10_000;
     private static final int PLACED_OFFSET = 8;
     private static final int ENDED_OFFSET = 16;
     private static final int END_OFFSET = 24;
@@ -156,7 +156,7 @@ public final class DrillClientFile implements AutoCloseable {
 
     /** With several threads a call may not be made though later ones are. */
     private int bound() {
-        return (int) Math.min(rows, get(Counter.ASKED) + MOST_AHEAD);
+        return (int) Math.min(rows, get(Counter.ASKED) + MAX_AHEAD);
     }
 
     private boolean isAsked(final int call) {

@@ -60,7 +60,7 @@ public record DrillClientSettings(
 
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
-    private static final int MOST_CALLS = 20_000_000;
+    private static final int MAX_CALLS = 20_000_000;
     private static final long LONGEST_S = 3_600;
 
     /**
@@ -93,6 +93,6 @@ public record DrillClientSettings(
 
     /** Most calls that it makes, and for which its status file has room. */
     int mostCalls() {
-        return (int) Math.min(MOST_CALLS, LONGEST_S * ratePerSecond);
+        return (int) Math.min(MAX_CALLS, LONGEST_S * ratePerSecond);
     }
 }

@@ -27,10 +27,10 @@ import org.agrona.ErrorHandler;
 final class DrillClientThread implements LoadTarget, Runnable {
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final long IDLE_OF_A_SESSION_NS = TimeUnit.MICROSECONDS.toNanos(2);
-    private static final long MOST_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MAX_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long COUNT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long AFTER_DEADLINE_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final int MOST_CONNECTING = 8;
+    private static final int MAX_CONNECTING = 8;
 
     private final DrillClientSettings settings;
     private final DrillClientFile file;
@@ -78,7 +78,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
             sessions.add(target);
         }
         size = file.rows() / settings.sessions() * sessions.size();
-        idleNs = Math.min(MOST_IDLE_NS, Math.max(IDLE_NS, IDLE_OF_A_SESSION_NS * sessions.size()));
+        idleNs = Math.min(MAX_IDLE_NS, Math.max(IDLE_NS, IDLE_OF_A_SESSION_NS * sessions.size()));
         generator = new LoadGenerator(new Share(), this);
     }
 
@@ -187,7 +187,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
             for (int i = 0; i < connecting; i++) {
                 waiting += sessions.get(i).client().isReady() ? 0 : 1;
             }
-            final int more = Math.max(0, MOST_CONNECTING - waiting);
+            final int more = Math.max(0, MAX_CONNECTING - waiting);
             connecting = Math.min(sessions.size(), connecting + more);
         }
     }

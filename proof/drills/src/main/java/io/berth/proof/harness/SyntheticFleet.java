@@ -36,7 +36,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
  */
 public final class SyntheticFleet {
     /** Each worker takes two ports, and a process has a block of 500. */
-    public static final int MOST_WORKERS = 240;
+    public static final int MAX_WORKERS = 240;
 
     private static final String COUNT = "fleet.workers";
     private static final String KEYS = "berth.keys.file";
@@ -94,7 +94,7 @@ public final class SyntheticFleet {
     }
 
     private void run() throws IOException, InterruptedException {
-        final int count = settings.number(COUNT, 1, 1, MOST_WORKERS);
+        final int count = settings.number(COUNT, 1, 1, MAX_WORKERS);
         final List<WorkerContext> contexts = new ArrayList<>();
         for (int worker = 0; worker < count; worker++) {
             contexts.add(context(worker));

@@ -19,7 +19,7 @@ public final class LatencyPlot {
     private static final int COLUMNS = 2;
     private static final int TICKS_OF_A_HALF = 5;
     private static final double NS_PER_US = 1_000;
-    private static final double MOST_NINES = 1e6;
+    private static final double MAX_NINES = 1e6;
 
     private LatencyPlot() {}
 
@@ -69,7 +69,7 @@ public final class LatencyPlot {
         for (final HistogramIterationValue value :
                 result.latencyNs().percentiles(TICKS_OF_A_HALF)) {
             final double above = 1 - value.getPercentileLevelIteratedTo() / 100;
-            if (above > 1 / MOST_NINES) {
+            if (above > 1 / MAX_NINES) {
                 nines.add(1 / above);
                 us.add(Math.max(1, value.getValueIteratedTo()) / NS_PER_US);
             }

@@ -23,7 +23,7 @@ import org.agrona.DirectBuffer;
 /** Sends a load through the real client, on the thread of the load. */
 public final class ClientLoadTarget implements LoadTarget {
     private static final int SLOTS = 4_096;
-    private static final int MOST_FUNCTIONS = 1 << 17;
+    private static final int MAX_FUNCTIONS = 1 << 17;
 
     private final History history;
     private final CallRecorder recorder;
@@ -63,7 +63,7 @@ public final class ClientLoadTarget implements LoadTarget {
                         .settings(
                                 ClientSettings.defaults()
                                         .withSlots(SLOTS, SLOTS)
-                                        .withFunctions(MOST_FUNCTIONS)),
+                                        .withFunctions(MAX_FUNCTIONS)),
                 deadline,
                 new CallRecorder(history),
                 history);

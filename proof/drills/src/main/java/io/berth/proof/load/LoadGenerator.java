@@ -19,7 +19,7 @@ public final class LoadGenerator {
      * Most invocations sent in one turn, so that answers are heard also while the sender catches
      * up.
      */
-    private static final int MOST_PER_TURN = 16;
+    private static final int MAX_PER_TURN = 16;
 
     private final LoadSchedule schedule;
     private final LoadTarget target;
@@ -90,7 +90,7 @@ public final class LoadGenerator {
 
     private int sendDue(final long nowNs) {
         int count = 0;
-        while (count < MOST_PER_TURN
+        while (count < MAX_PER_TURN
                 && sent < schedule.size()
                 && startNs + schedule.arrivalNs(sent) - nowNs <= 0) {
             final int index = sent;

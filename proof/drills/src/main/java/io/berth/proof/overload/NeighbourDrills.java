@@ -33,7 +33,7 @@ public final class NeighbourDrills {
     private static final Duration WORKER_RUNNING = Duration.ofMillis(100);
 
     /** A call there meets some stops: placement, payload, run and result may each wait for one. */
-    private static final int MOST_STOPS = 5;
+    private static final int MAX_STOPS = 5;
 
     /** With what it takes to say so, less than the heartbeat timeout of every profile. */
     private static final Duration NODES_STOPPED = Duration.ofMillis(120);
@@ -251,7 +251,7 @@ public final class NeighbourDrills {
         others.check(call -> call.workerId() != info.workerId());
         final BystanderCalls.Seen there =
                 others.during(call -> call.workerId() == info.workerId()).measure(ctx, "there");
-        final long mostMs = MOST_STOPS * WORKER_STOPPED.plus(WORKER_RUNNING).toMillis();
+        final long mostMs = MAX_STOPS * WORKER_STOPPED.plus(WORKER_RUNNING).toMillis();
         ctx.check(there.wrong() == 0, "every call there runs", there);
         ctx.checkTime(
                 there.p99Us() <= mostMs * 1_000,

@@ -38,11 +38,11 @@ public final class OverloadDrill {
     private static final long SLOTS_RUN_MS = 100;
 
     private static final int FIRST_RATE = 250;
-    private static final int MOST_RATE = 64_000;
+    private static final int MAX_RATE = 64_000;
     private static final int HALVINGS = 2;
     private static final Duration STEP = Duration.ofSeconds(6);
     private static final double LEAST_COMPLETED = 0.99;
-    private static final long MOST_P99_US = TimeUnit.MILLISECONDS.toMicros(100);
+    private static final long MAX_P99_US = TimeUnit.MILLISECONDS.toMicros(100);
 
     /** Words that say what was too much, or that its time was over. */
     private static final Set<EndReason> REASONS =
@@ -191,7 +191,7 @@ public final class OverloadDrill {
         isSustained(ctx, shape.withRate(FIRST_RATE));
         int good = 0;
         int bad = 0;
-        for (int rate = FIRST_RATE; bad == 0 && rate <= MOST_RATE; rate *= 2) {
+        for (int rate = FIRST_RATE; bad == 0 && rate <= MAX_RATE; rate *= 2) {
             if (isSustained(ctx, shape.withRate(rate))) {
                 good = rate;
             } else {
@@ -224,7 +224,7 @@ public final class OverloadDrill {
         final long due = shape.ratePerSecond() * (toNs - fromNs) / TimeUnit.SECONDS.toNanos(1);
         final boolean holds =
                 tally.completed() >= LEAST_COMPLETED * due
-                        && tally.total().percentileUs(99) <= MOST_P99_US;
+                        && tally.total().percentileUs(99) <= MAX_P99_US;
         ctx.step(
                 "%d/s: %d of %d completed, %s%s",
                 shape.ratePerSecond(),

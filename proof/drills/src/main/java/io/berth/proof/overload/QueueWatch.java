@@ -22,7 +22,7 @@ final class QueueWatch {
     private static final int OUTBOX = 4_096;
 
     /** Heaps are limited to 256 MB; they may fill, and the machine's own parts grow a little. */
-    private static final long MOST_GROWTH_KB = 320 * 1_024;
+    private static final long MAX_GROWTH_KB = 320 * 1_024;
 
     private static final String DROPPED = "berth-outbox-dropped";
 
@@ -133,9 +133,9 @@ final class QueueWatch {
                 "what nodes hold back for slow sessions is bounded",
                 "%d messages, %d may be".formatted(mostWaiting, OUTBOX));
         ctx.check(
-                mostGrowthKb <= MOST_GROWTH_KB,
+                mostGrowthKb <= MAX_GROWTH_KB,
                 "memory is bounded",
-                "a process grew by %d kB, not %d".formatted(mostGrowthKb, MOST_GROWTH_KB));
+                "a process grew by %d kB, not %d".formatted(mostGrowthKb, MAX_GROWTH_KB));
         ctx.check(
                 statusMissed == 0, "an operator is answered", statusMissed + " questions were not");
         ctx.checkTime(

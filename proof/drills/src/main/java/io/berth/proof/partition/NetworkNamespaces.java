@@ -24,7 +24,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
 
     private static final int BRIDGE = 1;
     private static final int FIRST_PLACE = 2;
-    private static final int MOST_PLACES = 200;
+    private static final int MAX_PLACES = 200;
 
     private final RunName run = RunName.ofThisProcess();
     private final AddressRange range;
@@ -55,8 +55,8 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
      * left then.
      */
     public static NetworkNamespaces create(final List<String> places) {
-        if (places.isEmpty() || places.size() > MOST_PLACES) {
-            throw new IllegalArgumentException("1 to " + MOST_PLACES + " places");
+        if (places.isEmpty() || places.size() > MAX_PLACES) {
+            throw new IllegalArgumentException("1 to " + MAX_PLACES + " places");
         }
         final AddressRange range =
                 AddressRange.unused(routes(), new Random())

@@ -20,7 +20,7 @@ public final class PartitionDrill {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int CLIENT_RATE = 20;
     private static final int LONG_LIMIT = 30;
-    private static final int MOST_LINKS = 8;
+    private static final int MAX_LINKS = 8;
 
     private PartitionDrill() {}
 
@@ -68,7 +68,7 @@ public final class PartitionDrill {
     /** In no pattern: only what holds in general is checked. */
     private static void anyLinks(final PartitionedFleet fleet, final Random random) {
         final List<String> places = fleet.everyone();
-        final int links = 1 + random.nextInt(MOST_LINKS);
+        final int links = 1 + random.nextInt(MAX_LINKS);
         final List<String> told = new ArrayList<>();
         for (int i = 0; i < links; i++) {
             // Nodes are drawn more often: what happens between them concerns everybody.

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  */
 public final class DaySimulator {
     /** Runs and waits may go on this long after the last arrival. */
-    private static final long MOST_AFTERWARDS_NS = 3 * DaySettings.DAY_NS;
+    private static final long MAX_AFTERWARDS_NS = 3 * DaySettings.DAY_NS;
 
     /** With real timing, every worker has registered and reported its CPUs after this time. */
     private static final long REGISTERED_NS = 3_000_000_000L;
@@ -77,7 +77,7 @@ public final class DaySimulator {
         time.at(
                 meter.beginNs + minute * MINUTE_NS,
                 () -> {
-                    if (time.nowNs() > meter.endNs + MOST_AFTERWARDS_NS) {
+                    if (time.nowNs() > meter.endNs + MAX_AFTERWARDS_NS) {
                         throw new IllegalStateException(meter.open() + " invocations never end");
                     }
                     everyMinute.accept(minute);

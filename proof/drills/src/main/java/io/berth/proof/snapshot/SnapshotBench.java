@@ -25,7 +25,7 @@ public final class SnapshotBench extends Harness {
     private static final int CONCURRENCY = 1_000_000;
     private static final int STARTS_OF_A_WORKER = 256;
     private static final int LOAD_SANDBOXES = 16;
-    private static final int MOST_ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
     private static final long RUN_NS = 1_000_000L;
     private static final Duration QUIET = Duration.ofSeconds(3);
     private static final Duration TO_SETTLE = Duration.ofSeconds(2);
@@ -153,7 +153,7 @@ public final class SnapshotBench extends Harness {
                 takeSnapshot();
                 return;
             } catch (final CheckFailed failure) {
-                if (attempt == MOST_ATTEMPTS) {
+                if (attempt == MAX_ATTEMPTS) {
                     throw failure;
                 }
             }

@@ -25,18 +25,18 @@ public record SnapshotSettings(
     public static final int SANDBOXES_OF_A_WORKER = 65_000;
 
     /** Most sandboxes in all. */
-    public static final int MOST_SANDBOXES = 450_000;
+    public static final int MAX_SANDBOXES = 450_000;
 
-    private static final int MOST_FUNCTIONS = 10_000;
-    private static final int MOST_RATE = 10_000;
-    private static final int MOST_SNAPSHOTS = 20;
+    private static final int MAX_FUNCTIONS = 10_000;
+    private static final int MAX_RATE = 10_000;
+    private static final int MAX_SNAPSHOTS = 20;
 
     /** Checks the ranges. */
     public SnapshotSettings {
-        check("sandboxes", sandboxes, 1, MOST_SANDBOXES);
-        check("functions", functions, 1, Math.min(MOST_FUNCTIONS, sandboxes));
-        check("rate", ratePerSecond, 1, MOST_RATE);
-        check("snapshots", snapshots, 1, MOST_SNAPSHOTS);
+        check("sandboxes", sandboxes, 1, MAX_SANDBOXES);
+        check("functions", functions, 1, Math.min(MAX_FUNCTIONS, sandboxes));
+        check("rate", ratePerSecond, 1, MAX_RATE);
+        check("snapshots", snapshots, 1, MAX_SNAPSHOTS);
     }
 
     private static void check(final String what, final int value, final int least, final int most) {

@@ -39,7 +39,7 @@ public record SoakSettings(
         Path intervalLog,
         Maintenance maintenance) {
     private static final Duration LONG = Duration.ofHours(1);
-    private static final Duration MOST_BETWEEN_LOOKS = Duration.ofSeconds(30);
+    private static final Duration MAX_BETWEEN_LOOKS = Duration.ofSeconds(30);
     private static final Duration LEAST_BETWEEN_LOOKS = Duration.ofMillis(500);
     private static final int LOOKS = 400;
 
@@ -97,8 +97,8 @@ public record SoakSettings(
     /** Time from one look at the processes to the next. */
     Duration lookInterval() {
         final Duration even = length.dividedBy(LOOKS);
-        return even.compareTo(MOST_BETWEEN_LOOKS) > 0
-                ? MOST_BETWEEN_LOOKS
+        return even.compareTo(MAX_BETWEEN_LOOKS) > 0
+                ? MAX_BETWEEN_LOOKS
                 : even.compareTo(LEAST_BETWEEN_LOOKS) < 0 ? LEAST_BETWEEN_LOOKS : even;
     }
 

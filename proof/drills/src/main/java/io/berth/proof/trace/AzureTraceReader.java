@@ -25,7 +25,7 @@ public final class AzureTraceReader {
     public static final int ANY_DAY = 0;
 
     private static final String SAMPLE_PREFIX = "minute_";
-    private static final int MOST_MINUTES = 1440;
+    private static final int MAX_MINUTES = 1440;
 
     private AzureTraceReader() {}
 
@@ -176,7 +176,7 @@ public final class AzureTraceReader {
             return 0;
         }
         final int minute = Integer.parseInt(digits);
-        return minute <= MOST_MINUTES ? minute : 0;
+        return minute <= MAX_MINUTES ? minute : 0;
     }
 
     private static TraceIndex<RunTimes> readRunTimes(final Source source) {

@@ -19,7 +19,7 @@ public final class GcLog {
     private static final Pattern PAUSE =
             Pattern.compile(
                     "GC\\(\\d+\\) Pause .*?(?:(\\d+)M->(\\d+)M\\(\\d+M\\) )?(\\d+\\.\\d+)ms$");
-    private static final int MOST_AT_ONCE = 1 << 20;
+    private static final int MAX_AT_ONCE = 1 << 20;
     private static final double NS_PER_MS = 1e6;
 
     private final Path file;
@@ -61,7 +61,7 @@ public final class GcLog {
     }
 
     private boolean readSome(final FileChannel channel) throws IOException {
-        final long there = Math.min(MOST_AT_ONCE, channel.size() - offset);
+        final long there = Math.min(MAX_AT_ONCE, channel.size() - offset);
         if (there <= 0) {
             return false;
         }

@@ -22,17 +22,17 @@ public final class LoadRules {
 
     // Rule 55.
     static final int LEAST_AVAILABLE = 50;
-    static final int MOST_CORES = 4_096 * CORE;
-    static final int MOST_SPEED = 65_535;
+    static final int MAX_CORES = 4_096 * CORE;
+    static final int MAX_SPEED = 65_535;
     static final long HANDOVER_NS = MS / 4;
     static final long LONGEST_CALL_NS = 24 * 3_600 * SECOND;
     static final int RECHARGED_CALLS = 64;
 
     // Rule 56.
     static final int FREE_SLOWDOWN = 1_100;
-    static final int MOST_SLOWDOWN = 1_000 * CORE;
+    static final int MAX_SLOWDOWN = 1_000 * CORE;
     static final int SLOW_FROM = 1_250;
-    static final int MOST_SPEED_RATIO = 16_000;
+    static final int MAX_SPEED_RATIO = 16_000;
 
     // Rule 57.
     static final int START_LOAD = 1_250;
@@ -48,7 +48,7 @@ public final class LoadRules {
     static final long MOVE_PAUSE_NS = SECOND;
     static final int SURPLUS_LOAD = 3_000;
     static final int SURPLUS_SHARES = 2;
-    static final int MOST_SURPLUS = 8;
+    static final int MAX_SURPLUS = 8;
 
     private LoadRules() {}
 

@@ -54,7 +54,7 @@ final class MoveFollower {
     void ranOn(final Function function, final Worker worker) {
         if (function.share > 0) {
             final long slowdown =
-                    load.isClear ? load.slowdown(worker, function.share) : LoadRules.MOST_SLOWDOWN;
+                    load.isClear ? load.slowdown(worker, function.share) : LoadRules.MAX_SLOWDOWN;
             if (isWorthMoving(function, slowdown, CORE)) {
                 slowed.merge(function, slowdown, Math::max);
             }
@@ -86,7 +86,7 @@ final class MoveFollower {
         final int moreStarts = cell.says("startSandbox", "functionId", booking.function.id) ? 1 : 0;
         final boolean hasBetter =
                 cell.warm(booking.function).stream().anyMatch(box -> isBetter(box, booking));
-        if (surplus < LoadRules.MOST_SURPLUS && gate.isSurplus(booking, moreStarts)) {
+        if (surplus < LoadRules.MAX_SURPLUS && gate.isSurplus(booking, moreStarts)) {
             // Where it may be a move as well, neither budget is known to be spent.
             final boolean isSure = !hasBetter || moreStarts == 0;
             surplus += isSure ? 1 : 0;
@@ -110,7 +110,7 @@ final class MoveFollower {
                 || cell.bookings(booking.function).anyMatch(one -> one.isChosen)) {
             return;
         }
-        if (surplus < LoadRules.MOST_SURPLUS && gate.isSurplus(booking, 0)) {
+        if (surplus < LoadRules.MAX_SURPLUS && gate.isSurplus(booking, 0)) {
             throw new CheckFailure("a surplus booking stays: " + booking.token);
         }
         final List<Box> warm = choices.warm(booking.function, booking.zone);

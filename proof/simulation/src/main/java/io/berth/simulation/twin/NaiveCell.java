@@ -30,7 +30,7 @@ final class NaiveCell extends NaiveSweeps {
     private static final long LOOK_AGAIN_NS = 60_000_000_000L;
 
     /** More do not make a sandbox worth more. */
-    private static final long MOST_USES = 2_047;
+    private static final long MAX_USES = 2_047;
 
     private long lastTimestampNs;
     private long firstNs;
@@ -399,7 +399,7 @@ final class NaiveCell extends NaiveSweeps {
             return null;
         }
         final long runs = use.number("runs");
-        box.uses = Math.min(MOST_USES, box.uses + runs);
+        box.uses = Math.min(MAX_USES, box.uses + runs);
         ran(box.function, runs, use.number("busyNs") / Math.max(1, runs));
         for (final Slot slot : box.held.values()) {
             if (slot.token == use.number("token")

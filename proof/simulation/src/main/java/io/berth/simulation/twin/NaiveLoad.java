@@ -72,7 +72,7 @@ final class NaiveLoad {
                 within(
                         (Math.max(0, demand(worker) - own) + CORE) * CORE / available,
                         CORE,
-                        LoadRules.MOST_SLOWDOWN);
+                        LoadRules.MAX_SLOWDOWN);
         final long meanSpeed =
                 (long)
                         reporting()
@@ -83,7 +83,7 @@ final class NaiveLoad {
         final long ratio = worker.speed == 0 ? CORE : meanSpeed * CORE / worker.speed;
         return ratio < LoadRules.SLOW_FROM
                 ? shared
-                : shared * Math.min(ratio, LoadRules.MOST_SPEED_RATIO) / CORE;
+                : shared * Math.min(ratio, LoadRules.MAX_SPEED_RATIO) / CORE;
     }
 
     boolean hasFreeCore(final Worker worker) {
@@ -182,12 +182,11 @@ final class NaiveLoad {
      * @param unconfirmed commands that the worker had not applied when it reported.
      */
     void report(final Worker worker, final ReportedLoad report, final long unconfirmed) {
-        worker.cores =
-                (int) within(report.cores(), LoadRules.LEAST_AVAILABLE, LoadRules.MOST_CORES);
+        worker.cores = (int) within(report.cores(), LoadRules.LEAST_AVAILABLE, LoadRules.MAX_CORES);
         worker.available =
                 (int) within(report.available(), LoadRules.LEAST_AVAILABLE, worker.cores);
         worker.idle = (int) within(report.idle(), 0, worker.available);
-        worker.speed = (int) within(report.speed(), 0, LoadRules.MOST_SPEED);
+        worker.speed = (int) within(report.speed(), 0, LoadRules.MAX_SPEED);
         worker.isFaulty = report.isFaulty();
         worker.bookedDemand = within(report.bookedDemand(), 0, Integer.MAX_VALUE);
         worker.startDemand =

@@ -26,7 +26,7 @@ final class WorkerMoves {
     static final int ZONES = 3;
     private static final String[] LABELS = {"", "gpu", "gpu,ssd", "ssd"};
     private static final long MS = 1_000_000L;
-    private static final int MOST_BOOKINGS = 24;
+    private static final int MAX_BOOKINGS = 24;
 
     private final Random random;
     private final ModelEntry entry;
@@ -83,7 +83,7 @@ final class WorkerMoves {
                 message(BookingUse.class, worker.sessionId, worker.id, worker.registrationEpoch);
         for (final Box box : worker.boxes.values()) {
             for (final Slot slot : box.held.values()) {
-                if (use.bookings.size() < MOST_BOOKINGS && random.nextInt(3) > 0) {
+                if (use.bookings.size() < MAX_BOOKINGS && random.nextInt(3) > 0) {
                     final int runs = random.nextInt(40);
                     final int lastRun = random.nextInt(runs + 1);
                     use.add(box.id, slot.token, runs * random.nextInt(20) * MS, runs, lastRun)

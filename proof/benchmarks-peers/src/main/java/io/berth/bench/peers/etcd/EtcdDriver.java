@@ -16,14 +16,14 @@ final class EtcdDriver implements OperationDriver {
     /** Sandboxes, and so the most that can be placed at a time. */
     static final int SANDBOXES = 512;
 
-    private static final int MOST_OUTSTANDING = SANDBOXES;
+    private static final int MAX_OUTSTANDING = SANDBOXES;
 
     private record Event(long operation, Sandbox granted) {}
 
     private final ManagedChannel[] channels;
     private final EtcdPlacement placement;
     private final ManyToOneConcurrentArrayQueue<Event> events =
-            new ManyToOneConcurrentArrayQueue<>(4 * MOST_OUTSTANDING);
+            new ManyToOneConcurrentArrayQueue<>(4 * MAX_OUTSTANDING);
     private final AtomicReference<String> failure = new AtomicReference<>();
 
     EtcdDriver(final ManagedChannel[] channels) {
@@ -34,7 +34,7 @@ final class EtcdDriver implements OperationDriver {
 
     @Override
     public int mostOutstanding() {
-        return MOST_OUTSTANDING;
+        return MAX_OUTSTANDING;
     }
 
     @Override

@@ -27,7 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class SessionFront implements Agent, EgressSessions, HeartReplica.Host {
     private static final int FRAGMENT_LIMIT = 64;
-    private static final int MOST_OFFERS = 10_000_000;
+    private static final int MAX_OFFERS = 10_000_000;
     private static final int OWN_MESSAGE_LENGTH = 512;
     private static final long NOBODY = 0;
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -173,7 +173,7 @@ public final class SessionFront implements Agent, EgressSessions, HeartReplica.H
     public int offer(
             final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         final Publication publication = egress[(int) sessionId];
-        for (int i = 0; i < MOST_OFFERS; i++) {
+        for (int i = 0; i < MAX_OFFERS; i++) {
             final long result = publication.offer(buffer, offset, length);
             if (result > 0) {
                 return Outbox.SENT;
