@@ -97,6 +97,9 @@ class DutyCycleTest implements DutyCycle.Duty {
         for (int i = 0; i < 100; i++) {
             assertSame(borrower, runnerOfJobFrom(loop));
             assertSame(borrower, receiverOfDatagram());
+            // Without an idle turn in between, the loop would hand over after MAX_TURNS.
+            loop.submit(() -> {}).get();
+            loop.submit(() -> {}).get();
         }
     }
 
