@@ -29,44 +29,44 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 
-/** Decodes what the balancer answers to operators, structure already checked. */
+/** Decodes the cluster's responses to admin requests. Their structure is already checked. */
 final class AdminAnswers {
-    /** The cursor of a page after which there is none. */
+    /** The next-page cursor of the last page. */
     static final long NO_MORE = 0xFFFF_FFFFL;
 
-    /** Where each answer has its correlation id. */
+    /** The offset of the correlation id, which is the same in every response. */
     private static final int CORRELATION_ID =
             MessageHeaderDecoder.ENCODED_LENGTH + AdminResultDecoder.correlationIdEncodingOffset();
 
-    /** A page of a list. */
+    /** One page of a listing. */
     record Page<T>(List<T> items, long nextCursor, RejectReason reason) {}
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AdminPrefaces prefaces = new AdminPrefaces();
     private long highestTerm = Long.MIN_VALUE;
 
-    /** What came before the answer to an Explain; cleared by who asks. */
+    /** The calls received ahead of the response to an Explain. The requester clears this list. */
     final List<ExplainedCall> explained = new ArrayList<>();
 
-    /** By function id, until the page that they come before. */
+    /** Start failures by function id, kept until the function page that follows them arrives. */
     private final Map<Long, String> problems = new HashMap<>();
 
-    /** The feature level of the cluster, as the last status has it. */
+    /** The cluster's feature level according to the last status response. */
     int featureLevel;
 
-    /** Comes before the status that it belongs to. */
+    /** Session usage, which arrives just before the status that it belongs to. */
     private SessionUse sessions;
 
     private long sessionsOf;
 
-    /** Comes before the policy that it belongs to. */
+    /** Storage settings, which arrive just before the policy that they belong to. */
     private StorageSettings storage;
 
     private long storageOf;
 
     /**
-     * @return whether it comes from the newest leader heard of (rule 5); the term is the first
-     *     field of every message that a leader sends.
+     * Whether the message comes from the newest known leader (rule 5). The term is the first field
+     * of every message that a leader sends.
      */
     boolean isCurrent(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES) {
@@ -79,14 +79,14 @@ final class AdminAnswers {
         return term == highestTerm;
     }
 
-    /** A new session: terms count from that of its leader on. */
+    /** Forgets the highest term, because a restored cluster may be in a lower one. */
     void onConnected() {
         highestTerm = Long.MIN_VALUE;
     }
 
     /**
-     * @param wanted template of the answer; an AdminResult may refuse any question.
-     * @return the answer, null: the message is none to this question, or the answer follows it.
+     * Returns the response to the request, or null if this message is unrelated or only precedes
+     * it. {@code wanted} is the expected template id; an AdminResult may reject any request.
      */
     Object read(
             final int wanted,
@@ -292,9 +292,7 @@ final class AdminAnswers {
         storage = RecordFields.read(StorageSettings.class, reply);
     }
 
-    /**
-     * @return the policy, or the reply that refuses to tell it.
-     */
+    /** Returns the policy, or an {@link AdminReply} if the request was rejected. */
     private Object policy(final PolicyReplyDecoder reply) {
         if (reply.reason() != RejectReason.NONE) {
             return new AdminReply(0, 0, reply.reason());

@@ -57,13 +57,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What an operator asks of a cell. Blocking, for one thread at a time. Every question is repeated
- * over changes of leader until it is answered; after the timeout an {@link AdminException} says in
- * one line how far it came. It keeps a cluster session only between questions that follow each
- * other within seconds, and seeks another when it is gone.
+ * A blocking client for administering a cluster, for use by one thread at a time. Each request is
+ * retried across leader changes until it gets a response, or fails with an {@link AdminException}
+ * at the timeout. The session is reused if requests follow within seconds, and otherwise reopened.
  */
 public final class AdminClient implements AutoCloseable {
-    /** Most calls that a sandbox can take at once. */
+    /** The maximum number of concurrent calls in one sandbox. */
     public static final int MAX_PER_SANDBOX = 64;
 
     private static final int DEFAULT_WEIGHT = 1;
@@ -85,14 +84,14 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * @param ingressEndpoints {@code 0=host:port,1=host:port,…}.
-     * @param timeout of each question, the time to connect included.
+     * Creates a client. {@code ingressEndpoints} has the form {@code 0=host:port,1=host:port,…},
+     * and {@code timeout} applies to each request, including the time to connect.
      */
     public static AdminClient connect(final String ingressEndpoints, final Duration timeout) {
         return connect(ingressEndpoints, null, timeout);
     }
 
-    /** The same over a running media driver. */
+    /** Creates a client that uses an already running media driver. */
     public static AdminClient connect(
             final String ingressEndpoints,
             final String aeronDirectoryName,
@@ -102,8 +101,8 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Sets the initial settings of the cell; ALREADY_EXISTS: it has some, perhaps by a repeat of
-     * this very question.
+     * Sets the cluster's initial settings. The reply is ALREADY_EXISTS if it has settings, which an
+     * earlier attempt of this same request may have set.
      */
     public AdminReply initialiseCell(final InitialCellSettings settings) {
         final InitialiseCellEncoder message = questions.begin(new InitialiseCellEncoder());
@@ -111,9 +110,9 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Creates a function or changes it: a new version where a sandbox would differ. A new name must
-     * be one that every way of calling can say. UNSUPPORTED_VERSION: a PROCESS below feature level
-     * 2.
+     * Creates or updates a function. A change that affects its sandboxes creates a new revision. A
+     * new name must be valid in every API. A PROCESS function needs feature level 2, and otherwise
+     * gets UNSUPPORTED_VERSION.
      */
     public AdminReply createFunction(final FunctionSettings settings) {
         final String tenant = settings.tenant();
@@ -138,9 +137,9 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Sets whether a function gets bookings, and ends those that it may not have. It makes no new
-     * version, and {@link #createFunction} leaves it as it is. UNSUPPORTED_VERSION: the cell is
-     * below feature level 2.
+     * Sets whether a function gets bookings, and revokes those no longer allowed. This creates no
+     * revision, and {@link #createFunction} preserves the mode. Below feature level 2, the reply is
+     * UNSUPPORTED_VERSION.
      */
     public AdminReply setBookings(final String tenant, final String name, final BookingMode mode) {
         checkName("tenant", tenant);
@@ -156,9 +155,9 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Sets how many calls a sandbox of a function takes at once. Sandboxes with another number are
-     * replaced, as by a new version. {@link #createFunction} leaves it as it is.
-     * UNSUPPORTED_VERSION: the cell is below feature level 2.
+     * Sets how many concurrent calls each sandbox of a function accepts, and replaces sandboxes
+     * that have a different limit. {@link #createFunction} preserves the value. Below feature level
+     * 2, the reply is UNSUPPORTED_VERSION.
      *
      * @param calls 1 to {@value #MAX_PER_SANDBOX}.
      */
@@ -184,12 +183,14 @@ public final class AdminClient implements AutoCloseable {
         return questions.answers.featureLevel;
     }
 
-    /** Whether the cell has feature level 2. Below, it answers no question about bookings. */
+    /**
+     * Whether the feature level is at least 2. Below that, requests about bookings go unanswered.
+     */
     public boolean knowsBookings() {
         return featureLevel() >= 2;
     }
 
-    /** What the leader remembers of calls. */
+    /** Returns the API for the leader's records of recent calls. */
     public Explanations explain() {
         return new Explanations(questions);
     }
@@ -201,13 +202,13 @@ public final class AdminClient implements AutoCloseable {
         final DeleteFunctionEncoder message = questions.begin(new DeleteFunctionEncoder());
         message.tenant(tenant).name(name);
         final AdminReply reply = questions.command("delete function", message);
-        // A repeat finds nothing left to delete: the first copy did it.
+        // If a retry finds no function, an earlier attempt has deleted it.
         return reply.reason() == RejectReason.UNKNOWN_FUNCTION && questions.wasRepeated()
                 ? new AdminReply(reply.id(), reply.version(), RejectReason.NONE)
                 : reply;
     }
 
-    /** Every function, page by page. */
+    /** Returns all functions. */
     public List<FunctionInfo> listFunctions() {
         return questions.pages(
                 "list functions",
@@ -215,7 +216,7 @@ public final class AdminClient implements AutoCloseable {
                 FunctionPageDecoder.TEMPLATE_ID);
     }
 
-    /** The function, null: there is none of that name. */
+    /** Returns the function, or null if it does not exist. */
     public FunctionInfo describeFunction(final String tenant, final String name) {
         checkName("tenant", tenant);
         checkFunction(name);
@@ -231,9 +232,9 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Creates a tenant or sets its limit; its weight and the bound of its queue stay as they are.
+     * Creates a tenant or sets its concurrency limit, keeping its weight and queue limit.
      *
-     * @param concurrencyLimit most invocations in flight.
+     * @param concurrencyLimit the maximum number of invocations in flight.
      */
     public AdminReply setTenant(final String tenant, final long concurrencyLimit) {
         final TenantInfo known = describeTenant(tenant);
@@ -243,12 +244,11 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Creates a tenant or sets its limits. A new name must be one that every way of calling can
-     * say.
+     * Creates a tenant or sets its limits. A new name must be valid in every API.
      *
-     * @param concurrencyLimit most invocations in flight.
-     * @param weight share of freed capacity against other tenants, 1 to 10,000.
-     * @param maxQueued bound of what waits over all its functions.
+     * @param concurrencyLimit the maximum number of invocations in flight.
+     * @param weight its share of freed capacity relative to other tenants, 1 to 10,000.
+     * @param maxQueued the maximum number of queued calls across all its functions.
      */
     public AdminReply setTenant(
             final String tenant,
@@ -256,7 +256,7 @@ public final class AdminClient implements AutoCloseable {
             final int weight,
             final long maxQueued) {
         final SetTenantEncoder message = tenantMessage(tenant, concurrencyLimit, weight, maxQueued);
-        // The form of version 2 leaves the quotas as they are, and every feature level reads it.
+        // Schema version 2 leaves the quotas unchanged, and every feature level accepts it.
         final int length =
                 new Downgrade(StructureCheck.protocol()).to(2, questions.buffer, message.limit());
         return (AdminReply) questions.ask("set tenant", length, AdminResultDecoder.TEMPLATE_ID);
@@ -300,7 +300,7 @@ public final class AdminClient implements AutoCloseable {
         return message;
     }
 
-    /** The tenant, null: there is none of that name. */
+    /** Returns the tenant, or null if it does not exist. */
     public TenantInfo describeTenant(final String tenant) {
         checkName("tenant", tenant);
         return listTenants().stream()
@@ -309,7 +309,7 @@ public final class AdminClient implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Every tenant, page by page. */
+    /** Returns all tenants. */
     public List<TenantInfo> listTenants() {
         return questions.pages(
                 "list tenants",
@@ -317,21 +317,21 @@ public final class AdminClient implements AutoCloseable {
                 TenantPageDecoder.TEMPLATE_ID);
     }
 
-    /** The policy in force. */
+    /** Returns the current policy. */
     public PolicyInfo policy() {
         final DescribePolicyEncoder message = questions.begin(new DescribePolicyEncoder());
         return questions.info("policy", message, PolicyReplyDecoder.TEMPLATE_ID);
     }
 
-    /** Sets the policy, on all nodes at one entry of the log. */
+    /** Sets the policy. All nodes apply it at the same Raft log entry. */
     public AdminReply setPolicy(final PolicySettings settings) {
         final SetPolicyEncoder message = questions.begin(new SetPolicyEncoder());
         return questions.command("set policy", RecordFields.write(settings, message));
     }
 
     /**
-     * Sets how long booked calls go on without a leader. The death of a worker is noticed as much
-     * later. UNSUPPORTED_VERSION: the cell is below feature level 2.
+     * Sets how long booked calls continue without a leader. A longer lease delays the detection of
+     * a dead worker by as much. Below feature level 2, the reply is UNSUPPORTED_VERSION.
      *
      * @param lease from {@link PolicyInfo.Lease#shortestNs} to 30 s.
      */
@@ -343,9 +343,7 @@ public final class AdminClient implements AutoCloseable {
         return questions.command("set the lease", message.leaseNs(lease.toNanos()));
     }
 
-    /**
-     * Sets the longest payload, 0 to 6,291,556 bytes. UNSUPPORTED_VERSION: below feature level 2.
-     */
+    /** Sets the payload limit, 0 to 6,291,556 bytes. UNSUPPORTED_VERSION below feature level 2. */
     public AdminReply setMaxPayload(final int length) {
         if (!knowsBookings()) {
             return UNSUPPORTED;
@@ -354,19 +352,19 @@ public final class AdminClient implements AutoCloseable {
         return questions.command("set the maximum payload size", message.maxPayloadLength(length));
     }
 
-    /** Sets when snapshots are taken and what of the log is kept, on all nodes. */
+    /** Sets when all nodes take snapshots and how much of the Raft log they keep. */
     public AdminReply setStorage(final StorageSettings settings) {
         final SetStoragePolicyEncoder message = questions.begin(new SetStoragePolicyEncoder());
         return questions.command("set storage", RecordFields.write(settings, message));
     }
 
-    /** Sets what the cell decides by from the next term on; it never goes back. */
+    /** Raises the feature level from the next leadership term on. It can never be lowered. */
     public AdminReply setFeatureLevel(final int level) {
         final SetFeatureLevelEncoder message = questions.begin(new SetFeatureLevelEncoder());
         return questions.command("set the feature level", message.featureLevel(level));
     }
 
-    /** Every worker, page by page. */
+    /** Returns all workers. */
     public List<WorkerInfo> listWorkers() {
         return questions.pages(
                 "list workers",
@@ -375,9 +373,9 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Takes a worker out of use: nothing new is placed there, idle sandboxes stop, runs finish.
+     * Drains a worker: it gets no new calls, its idle sandboxes stop, and running calls finish.
      *
-     * @param deadline what still runs then is stopped; zero: it may finish.
+     * @param deadline when to stop calls that are still running; zero lets them finish.
      */
     public AdminReply drainWorker(final String worker, final Duration deadline) {
         checkName("worker", worker);
@@ -387,9 +385,9 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * For a worker whose machine is gone: what it held is free at once. Refused with
-     * WORKER_ID_IN_USE while the worker is heard of. Where one lives all the same, it stops all and
-     * comes back as a new one.
+     * Frees the slots of a worker whose machine is gone, without waiting for timeouts. The reply is
+     * WORKER_ID_IN_USE while the worker still sends heartbeats. If it is alive after all, it stops
+     * all its sandboxes and registers as a new worker.
      */
     public AdminReply forgetWorker(final String worker) {
         checkName("worker", worker);
@@ -397,7 +395,7 @@ public final class AdminClient implements AutoCloseable {
         return questions.command("forget worker", message.worker(worker));
     }
 
-    /** Takes a drain back. */
+    /** Returns a drained worker to service. */
     public AdminReply undrainWorker(final String worker) {
         checkName("worker", worker);
         final UndrainWorkerEncoder message = questions.begin(new UndrainWorkerEncoder());
@@ -417,14 +415,16 @@ public final class AdminClient implements AutoCloseable {
         return questions.command("evacuate zone", message);
     }
 
-    /** Takes an evacuation back; workers drained by name stay drained. @param zone 0 to 63. */
+    /** Reverts the evacuation of a zone (0 to 63). Workers drained by name stay drained. */
     public AdminReply restoreZone(final int zone) {
         checkZone(zone);
         final RestoreZoneEncoder message = questions.begin(new RestoreZoneEncoder());
         return questions.command("restore zone", message.zone((short) zone));
     }
 
-    /** Every open invocation, page by page; those that come and go meanwhile may be missed. */
+    /**
+     * Returns all open invocations. Those that start or finish during the listing may be missed.
+     */
     public List<InvocationInfo> listInvocations() {
         return questions.pages(
                 "list invocations",
@@ -432,7 +432,7 @@ public final class AdminClient implements AutoCloseable {
                 InvocationPageDecoder.TEMPLATE_ID);
     }
 
-    /** Every client that holds calls back, page by page; none below feature level 2. */
+    /** Returns the clients that are holding calls; the list is empty below feature level 2. */
     public List<HeldCallsInfo> listHeldCalls() {
         if (!knowsBookings()) {
             return List.of();
@@ -443,7 +443,7 @@ public final class AdminClient implements AutoCloseable {
                 HeldCallsPageDecoder.TEMPLATE_ID);
     }
 
-    /** The invocation, null: it has ended, or never was. */
+    /** Returns the invocation, or null if it has finished or never existed. */
     public InvocationInfo describeInvocation(final long invocationId) {
         final String what = "describe invocation";
         final DescribeInvocationEncoder message = questions.begin(new DescribeInvocationEncoder());
@@ -457,40 +457,39 @@ public final class AdminClient implements AutoCloseable {
     }
 
     /**
-     * Ends an open invocation as its client's cancel would: what waits at once; of what is placed
-     * the worker decides, and {@link #describeInvocation} shows it until then.
+     * Cancels an invocation as its client would. A queued one finishes immediately. A placed one
+     * stays visible in {@link #describeInvocation} until its worker reports the outcome.
      */
     public AdminReply cancelInvocation(final long invocationId) {
         final CancelInvocationEncoder message = questions.begin(new CancelInvocationEncoder());
         message.invocationId(invocationId);
         final AdminReply reply = questions.command("cancel invocation", message);
-        // A repeat finds what waited no more: the first copy ended it.
+        // If a retry finds no invocation, an earlier attempt has cancelled it.
         return reply.reason() == RejectReason.UNKNOWN_INVOCATION && questions.wasRepeated()
                 ? new AdminReply(invocationId, 0, RejectReason.NONE)
                 : reply;
     }
 
-    /** Counts of the state. */
+    /** Returns the counts of the cluster's replicated state. */
     public CellStatus status() {
         final QueryStatusEncoder message = questions.begin(new QueryStatusEncoder());
         return questions.info("status", message, StatusReplyDecoder.TEMPLATE_ID);
     }
 
-    /** The cell epoch and what speaks against it. */
+    /** Returns the cluster epoch, and any evidence that the state has regressed. */
     public CellEpochInfo cellEpoch() {
         final DescribeCellEpochEncoder message = questions.begin(new DescribeCellEpochEncoder());
         return questions.info("cluster epoch", message, CellEpochReplyDecoder.TEMPLATE_ID);
     }
 
     /**
-     * Ends every id and token of the cell epoch in force: clients and workers start anew under
-     * another one.
+     * Raises the cluster epoch, which invalidates all ids and tokens and makes clients and workers
+     * register again.
      *
-     * @param cellEpoch 1 to 127, above every one that was used: {@link CellEpochInfo#nextEpoch}.
-     * @param settle no worker is let in for so long, so that runs that the state does not know of
-     *     are over.
-     * @param ignoreShown whether it may be at or below epochs that peers have shown.
-     * @return what is in force now; its reason says whether it was raised.
+     * @param cellEpoch 1 to 127, higher than any used before: see {@link CellEpochInfo#nextEpoch}.
+     * @param settle how long to keep workers out, so that runs unknown to the state can finish.
+     * @param ignoreShown whether to allow an epoch at or below one that peers have reported.
+     * @return the current epoch; its reason is NONE if the epoch was raised.
      */
     public CellEpochInfo raiseCellEpoch(
             final int cellEpoch, final Duration settle, final boolean ignoreShown) {
@@ -505,26 +504,26 @@ public final class AdminClient implements AutoCloseable {
         final CellEpochInfo info =
                 questions.info(
                         "raise the cluster epoch", message, CellEpochReplyDecoder.TEMPLATE_ID);
-        // A repeat finds it raised: the first copy did it.
+        // If a retry finds the epoch raised, an earlier attempt has raised it.
         return info.cellEpoch() == cellEpoch && questions.wasRepeated() ? info.done() : info;
     }
 
-    /** Marks an entry of the log, on which every node publishes position and both digests. */
+    /** Appends a Raft log entry at which every node publishes its position and state digests. */
     public DigestMarkInfo markDigest() {
         final MarkDigestEncoder message = questions.begin(new MarkDigestEncoder());
         return questions.info("mark digest", message, DigestMarkDecoder.TEMPLATE_ID);
     }
 
-    /** Published versions and aliases. */
+    /** Returns the API for published versions and aliases. */
     public AdminVersions versions() {
         return new AdminVersions(this, questions);
     }
 
     /**
-     * Makes changes whose entries in the audit log name an access key beside this client's own key.
-     * Below feature level 3 there is no audit log, and the changes are just made.
+     * Runs changes whose audit log entries name an access key in addition to this client's own key.
+     * Below feature level 3 there is no audit log, and the changes are simply applied.
      *
-     * @param accessKeyId who has asked for the changes; empty for nobody.
+     * @param accessKeyId the user who requested the changes, or empty.
      */
     public <T> T onBehalfOf(final String accessKeyId, final Supplier<T> changes) {
         if (!accessKeyId.isEmpty()
@@ -539,14 +538,14 @@ public final class AdminClient implements AutoCloseable {
         }
     }
 
-    /** Who may do what. */
+    /** Returns the API for keys and their permissions. */
     public AdminKeys keys() {
         return new AdminKeys(this, questions);
     }
 
     /**
-     * Keeps the cluster session open between questions, so that the next one needs no login. Call
-     * it about once a second. It does not wait for the cluster.
+     * Keeps the cluster session open between requests, so that the next one needs no login. Call it
+     * about once a second. It does not wait for the cluster.
      */
     public void keepAlive() {
         questions.keepAlive();

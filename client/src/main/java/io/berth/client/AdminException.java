@@ -1,9 +1,6 @@
 package io.berth.client;
 
-/**
- * A command of an operator had no answer within its deadline, or was refused; the message is one
- * line.
- */
+/** An admin request timed out or was rejected. The message is a single line. */
 public final class AdminException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -18,7 +15,7 @@ public final class AdminException extends RuntimeException {
         this.isNotAllowed = isNotAllowed;
     }
 
-    /** Whether role or tenants of the key forbid the command. */
+    /** Whether the key's role or tenants forbid the request. */
     public boolean isNotAllowed() {
         return isNotAllowed;
     }

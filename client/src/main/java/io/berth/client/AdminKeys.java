@@ -10,14 +10,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The keys of a cell, through an {@link AdminClient} and on its thread. What is refused throws an
- * {@link AdminException}.
+ * Manages a cluster's keys through an {@link AdminClient}, on that client's thread. A rejected
+ * request throws an {@link AdminException}.
  */
 public final class AdminKeys {
     /**
-     * The keys in force.
+     * The current keys.
      *
-     * @param sessionsWithoutKey open sessions that have proven no key.
+     * @param sessionsWithoutKey the number of open sessions that have not authenticated.
      */
     public record Listing(AccessList list, long sessionsWithoutKey) {}
 
@@ -29,7 +29,7 @@ public final class AdminKeys {
         this.questions = questions;
     }
 
-    /** Has the cell change its keys, on all nodes at one entry of the log. */
+    /** Changes the keys. All nodes apply the change at the same Raft log entry. */
     public void change(final KeyOrder order) {
         checkLevel();
         final String problem =
@@ -39,7 +39,7 @@ public final class AdminKeys {
         }
     }
 
-    /** Every key, page by page. */
+    /** Returns all keys. */
     public Listing list() {
         checkLevel();
         AccessList list = AccessList.OPEN;

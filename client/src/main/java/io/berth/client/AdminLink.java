@@ -21,10 +21,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
-/**
- * One question at a time to the balancer, asked again with the same bytes until it is answered or
- * its time is over.
- */
+/** Sends one admin request at a time, and resends it until it is answered or times out. */
 final class AdminLink implements AutoCloseable {
     private static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long LONGEST_RESEND_NS = TimeUnit.SECONDS.toNanos(1);
@@ -71,19 +68,16 @@ final class AdminLink implements AutoCloseable {
         }
     }
 
-    /**
-     * @return how often the last question was sent; more than once: its answer may be that to a
-     *     repeat.
-     */
+    /** Returns how often the last request was sent. Above 1, the response may be to a retry. */
     int copiesSent() {
         return copiesSent;
     }
 
     /**
-     * Sends and waits. Throws an AdminException of one line when the time is over.
+     * Sends a request and waits for the response, or throws an AdminException at the timeout.
      *
-     * @param question gets its correlation id here: the first field of each.
-     * @param templateId of the answer.
+     * @param question the encoded request; this method fills in its correlation id.
+     * @param templateId the template id of the expected response.
      */
     Object ask(
             final String what,
@@ -101,7 +95,7 @@ final class AdminLink implements AutoCloseable {
         resend = true;
         final long startNs = clock.nanoTime();
         if (startNs - lastPollNs > SILENCE_NS) {
-            // Nobody kept the session alive in between.
+            // The session was not kept alive, so it may have expired.
             link.reconnect(startNs);
         }
         long sendAtNs = startNs;
@@ -151,7 +145,7 @@ final class AdminLink implements AutoCloseable {
 
     void keepAlive() {
         final long nowNs = clock.nanoTime();
-        // After a longer pause the session may be gone, and the next question opens another.
+        // After a longer pause the session may be gone, and the next request opens another.
         if (nowNs - lastPollNs <= SILENCE_NS && link.isConnected()) {
             lastPollNs = nowNs;
             link.poll(nowNs);
@@ -159,12 +153,12 @@ final class AdminLink implements AutoCloseable {
         }
     }
 
-    /** Names the access key behind the questions from now on; empty for none. */
+    /** Sets the access key on whose behalf later requests are made; empty for none. */
     void onBehalfOf(final String accessKeyId) {
         accessKey = accessKeyId.substring(0, Math.min(accessKeyId.length(), LONGEST_ACCESS_KEY));
     }
 
-    /** Each copy of a question needs it, because a retry may go over a new session. */
+    /** Sends the access key before every attempt, because a retry may use a new session. */
     private boolean offerAccessKey() {
         if (accessKey.isEmpty() || wanted != AdminResultDecoder.TEMPLATE_ID) {
             return true;

@@ -4,7 +4,7 @@ import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
 import java.util.function.BooleanSupplier;
 
-/** Which names an operator may say. */
+/** Validates the names in admin requests. */
 final class AdminNames {
     private AdminNames() {}
 
@@ -15,7 +15,7 @@ final class AdminNames {
         }
     }
 
-    /** Throws where there is a fault, unless the cell has the name: it stays in use. */
+    /** Rejects an invalid name unless it already exists, so that older names keep working. */
     static void checkNewName(
             final String what,
             final String name,
@@ -27,7 +27,7 @@ final class AdminNames {
         }
     }
 
-    /** The name may end with a version or an alias. */
+    /** Validates a function name, which may end with a version or an alias. */
     static void checkFunction(final String name) {
         if (!Qualifier.isPossibleFunction(name)) {
             checkName("function name", name);

@@ -10,24 +10,24 @@ import java.util.HashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 
-/** What a cell says of bookings before an answer, kept until that answer comes. */
+/** Collects the booking details that the cluster sends ahead of a response. */
 final class AdminPrefaces {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
-    /** By function id. */
+    /** Booking counts by function id. */
     final Map<Long, FunctionInfo.Bookings> functions = new HashMap<>();
 
-    /** Slots of a sandbox, by function id. */
+    /** Concurrent calls per sandbox, by function id. */
     final Map<Long, Integer> perSandbox = new HashMap<>();
 
-    /** By invocation id. */
+    /** Booking details by invocation id. */
     final Map<Long, InvocationInfo.Booking> invocations = new HashMap<>();
 
     CellStatus.Bookings cell;
     PolicyInfo.Lease lease;
     Integer maxPayloadLength;
 
-    /** The question is answered. */
+    /** Discards the details once the response has been decoded. */
     void clear() {
         functions.clear();
         perSandbox.clear();
@@ -37,7 +37,7 @@ final class AdminPrefaces {
         maxPayloadLength = null;
     }
 
-    /** Keeps the message, if it is a preface of the answer to this question. */
+    /** Stores the message if it belongs to the request with this correlation id. */
     void take(
             final int templateId,
             final DirectBuffer buffer,

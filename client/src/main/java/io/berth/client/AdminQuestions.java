@@ -9,7 +9,7 @@ import java.util.function.LongFunction;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** Puts the questions of an {@link AdminClient}, one at a time, and gives their answers. */
+/** Encodes and sends the requests of an {@link AdminClient}, one at a time. */
 final class AdminQuestions implements AutoCloseable {
     final AdminAnswers answers = new AdminAnswers();
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(1024);
@@ -24,7 +24,7 @@ final class AdminQuestions implements AutoCloseable {
         link = new AdminLink(ingressEndpoints, aeronDirectoryName, answers);
     }
 
-    /** Begins the next question; no other may be asked until this one is. */
+    /** Starts encoding a request in the shared buffer. Send it before starting another. */
     <E extends MessageEncoderFlyweight> E begin(final E message) {
         new MessageHeaderEncoder()
                 .wrap(buffer, 0)
@@ -61,12 +61,12 @@ final class AdminQuestions implements AutoCloseable {
         return all;
     }
 
-    /** Its answer, or the reply that refuses one. */
+    /** Sends the request and returns its response, or an {@link AdminReply} that rejects it. */
     Object ask(final String what, final MessageEncoderFlyweight message, final int templateId) {
         return ask(what, message.limit(), templateId);
     }
 
-    /** The same of so many bytes at the start of the buffer. */
+    /** Sends the first {@code length} bytes of the buffer as a request and returns the response. */
     Object ask(final String what, final int length, final int templateId) {
         return link.ask(what, buffer, length, timeoutNs, templateId);
     }
@@ -75,7 +75,7 @@ final class AdminQuestions implements AutoCloseable {
         link.onBehalfOf(accessKeyId);
     }
 
-    /** Whether the last answer may be that to a repeat of its question. */
+    /** Whether the last request was sent more than once, so its response may be to a retry. */
     boolean wasRepeated() {
         return link.copiesSent() > 1;
     }

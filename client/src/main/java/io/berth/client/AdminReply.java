@@ -3,16 +3,14 @@ package io.berth.client;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
- * The balancer's answer to a command of an operator.
+ * The cluster's response to an admin command.
  *
- * @param id of what was made or changed, 0: none.
- * @param version of it.
- * @param reason NONE: done.
+ * @param id the id of the object that was created or changed, or 0.
+ * @param version that object's version.
+ * @param reason why the command was rejected, or NONE if it succeeded.
  */
 public record AdminReply(long id, int version, RejectReason reason) {
-    /**
-     * @return whether it was done.
-     */
+    /** Whether the command succeeded. */
     public boolean isDone() {
         return reason == RejectReason.NONE;
     }

@@ -19,9 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Published versions and aliases, through an {@link AdminClient} and on its thread. Each change is
- * made for what {@link #read} has returned. Where the function has changed since, nothing is done
- * and the reply says ALREADY_EXISTS: read again.
+ * Manages published versions and aliases through an {@link AdminClient}, on that client's thread.
+ * Each change is a compare-and-set against the result of {@link #read}. If the function has changed
+ * since, nothing is applied and the reply is ALREADY_EXISTS: read again and retry.
  */
 public final class AdminVersions {
     private static final int MAX_READS = 100;
@@ -44,7 +44,7 @@ public final class AdminVersions {
         this.questions = questions;
     }
 
-    /** Throws an {@link AdminException} below feature level 2, and for the name of a version. */
+    /** Reads a function's versions. Throws below feature level 2, or if the name is a version's. */
     public FunctionVersions read(final String tenant, final String name) {
         AdminNames.checkName("tenant", tenant);
         AdminNames.checkFunction(name);
@@ -75,14 +75,14 @@ public final class AdminVersions {
     }
 
     /**
-     * Makes a version of what the function runs, unless its newest one runs the same. The reply has
-     * its number. TOO_MANY_FUNCTIONS: the function or the cell has no room for another.
+     * Publishes the function as a new version, unless the newest version is identical. The reply
+     * has the version number, or TOO_MANY_FUNCTIONS if the function or cluster is at its limit.
      */
     public AdminReply publish(final FunctionVersions read) {
         return change(read, FunctionAction.PUBLISH, "", Route.to(0), 0);
     }
 
-    /** Makes an alias, or points it elsewhere. */
+    /** Creates an alias or changes its route. */
     public AdminReply setAlias(final FunctionVersions read, final String alias, final Route route) {
         if (!Qualifier.isAlias(alias)) {
             throw new IllegalArgumentException(
@@ -92,31 +92,35 @@ public final class AdminVersions {
         return change(read, FunctionAction.SET_ALIAS, alias, route, 0);
     }
 
-    /** Keeps so many sandboxes started for a version, or for the versions of an alias. */
+    /**
+     * Sets the provisioned concurrency of a version, or of the versions that an alias routes to.
+     */
     public AdminReply provision(
             final FunctionVersions read, final Qualifier of, final int sandboxes) {
         return change(read, FunctionAction.PROVISION, of, sandboxes);
     }
 
     /**
-     * An alias goes back to the version that last had all its calls, and {@code $LATEST} to what it
-     * ran before. Given a version, the function runs what that runs.
+     * Rolls an alias back to the version that last received all its calls, or {@code $LATEST} back
+     * to its previous deployment. Given a version, makes the function run that version's code.
      */
     public AdminReply rollBack(final FunctionVersions read, final Qualifier what) {
         return change(read, FunctionAction.ROLL_BACK, what, 0);
     }
 
-    /** Deletes an alias, or a version that no alias names. */
+    /** Deletes an alias, or a version that no alias refers to. */
     public AdminReply delete(final FunctionVersions read, final Qualifier what) {
         return change(read, FunctionAction.DELETE, what, 0);
     }
 
-    /** Sets the document, and nothing else. */
+    /** Stores only the document set by {@link FunctionVersions#withDocument}. */
     public AdminReply setDocument(final FunctionVersions read) {
         return change(read, FunctionAction.DOCUMENT, "", Route.to(0), 0);
     }
 
-    /** As {@link AdminClient#createFunction}. */
+    /**
+     * Like {@link AdminClient#createFunction}, but only if the function is unchanged since read.
+     */
     public AdminReply deploy(final FunctionVersions read, final FunctionSettings settings) {
         return deploy(read, settings, DeployOptions.NONE);
     }

@@ -20,7 +20,7 @@ final class ArrayPayload implements PayloadSource {
         return available == buffer.capacity();
     }
 
-    /** Adds what one read brings. */
+    /** Appends the bytes of one read from the stream. */
     void readFrom(final InputStream in) throws IOException {
         final int read = in.read(buffer.byteArray(), available, buffer.capacity() - available);
         if (read < 0) {

@@ -24,25 +24,25 @@ import org.agrona.collections.Object2IntHashMap;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Calls functions from any thread. One thread of its own does the work, down to the sockets;
- * callers hand over to it through a lock-free queue. Every future completes normally with an {@link
- * InvocationResult}, exactly once; cancelling a future cancels the call, {@link
- * InvocationFuture#requestCancel} does so and waits for how it ended. Callbacks chained to a future
- * run on the client's thread and must be short.
+ * A thread-safe client for invoking functions. One background thread does all the work, including
+ * I/O, and receives calls through a lock-free queue. Every future completes normally with an {@link
+ * InvocationResult}, exactly once. Cancelling a future cancels the call; {@link
+ * InvocationFuture#requestCancel} also cancels it but still reports the outcome. Callbacks chained
+ * to a future run on the client's thread and must be short.
  */
 public final class BerthClient implements AutoCloseable {
     private static final int QUEUE_CAPACITY = 64 * 1024;
 
     /**
-     * Calls taken between two turns of the client. What is more than it can serve must reach it,
-     * too, to be refused in time: in the queue nobody looks at its deadline.
+     * The maximum number of calls taken from the queue in one duty cycle. It is high because excess
+     * calls must be rejected in time, and deadlines are not checked inside the queue.
      */
     private static final int DRAIN_LIMIT = 4_096;
 
-    /** As {@link InvokeClient#function} says where there is no room for another name. */
+    /** The handle that {@link InvokeClient#function} returns when its name table is full. */
     private static final int UNKNOWN = -1;
 
-    /** A booked call of a quick function nearby is over within this. */
+    /** How long to spin before blocking: enough for a booked call of a fast, nearby function. */
     private static final long SPIN_NS = 150_000;
 
     private static final byte[] NOTHING = new byte[0];
@@ -72,14 +72,14 @@ public final class BerthClient implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /** Connects with the defaults. @param ingressEndpoints {@code 0=host:port,1=host:port,…}. */
+    /** Connects with default settings to {@code 0=host:port,1=host:port,…}. */
     public static BerthClient connect(final String ingressEndpoints) {
         return connect(new InvokeClientContext().ingressEndpoints(ingressEndpoints));
     }
 
     /**
-     * Starts connecting; calls wait within their deadlines until it is. @param context its listener
-     * is not used.
+     * Starts connecting. Calls wait for the connection until their deadlines. The context's
+     * listener is not used.
      */
     public static BerthClient connect(final InvokeClientContext context) {
         JdkAccess.require();
@@ -88,7 +88,7 @@ public final class BerthClient implements AutoCloseable {
         return berth;
     }
 
-    /** Calls {@code tenant/function} with the defaults. */
+    /** Calls {@code tenant/function} with the default options. */
     public InvocationFuture invoke(final String function, final byte[] payload) {
         return invoke(function, payload, InvokeOptions.defaults());
     }
@@ -97,8 +97,8 @@ public final class BerthClient implements AutoCloseable {
      * Calls a function.
      *
      * @param function {@code tenant/function}.
-     * @param payload at most 6,291,556 bytes, or the cell's limit; must not change until the future
-     *     is complete.
+     * @param payload at most 6,291,556 bytes, or the cluster's limit if that is lower. It must not
+     *     change until the future is complete.
      */
     public InvocationFuture invoke(
             final String function, final byte[] payload, final InvokeOptions options) {
@@ -115,11 +115,11 @@ public final class BerthClient implements AutoCloseable {
     }
 
     /**
-     * Calls a function with a payload that leaves while this thread reads it. Returns when it is
-     * read, or the call has ended.
+     * Calls a function and sends the payload while this thread reads it from the stream. Returns
+     * when the payload has been read or the call has finished.
      *
-     * @param length bytes to read.
-     * @throws IOException if the stream fails or ends before; the call then does not run.
+     * @param length the number of bytes to read.
+     * @throws IOException if the stream fails or is too short; the call then does not run.
      */
     public InvocationFuture invoke(
             final String function,
@@ -149,16 +149,13 @@ public final class BerthClient implements AutoCloseable {
         return call;
     }
 
-    /**
-     * Calls a function and reads its result as it comes, up to 200 MiB. The deadline is for all of
-     * it.
-     */
+    /** Calls a function and streams its result, up to 200 MiB. The deadline covers all of it. */
     public ResultStream stream(
             final String function, final byte[] payload, final InvokeOptions options) {
         return stream(function, PayloadSource.of(payload), options);
     }
 
-    /** The same with a payload from a file, a stream or a buffer. */
+    /** Calls a function with a payload from a file, stream or buffer, and streams its result. */
     public ResultStream stream(
             final String function, final PayloadSource payload, final InvokeOptions options) {
         final PendingCall call = new PendingCall(this, function, payload, options);
@@ -193,26 +190,22 @@ public final class BerthClient implements AutoCloseable {
         return call;
     }
 
-    /**
-     * @return whether the balancer has answered on the current session.
-     */
+    /** Whether the cluster has accepted this client on the current session. */
     public boolean isReady() {
         return ready;
     }
 
-    /** Whether it is ready, and no silence of the balancer has it seek another session. */
+    /** Whether the client is ready and is not reconnecting because the leader has gone silent. */
     public boolean isAnswered() {
         return ready && settled;
     }
 
-    /** Whether it takes no more calls: it was closed, or has failed and told the error handler. */
+    /** Whether the client was closed, or has failed and reported that to the error handler. */
     public boolean isClosed() {
         return closing;
     }
 
-    /**
-     * Completes every open future as far as its end is known, says goodbye, and frees everything.
-     */
+    /** Completes all open futures as NOT_RUN or UNKNOWN, disconnects and frees all resources. */
     @Override
     public void close() {
         closing = true;
@@ -259,12 +252,12 @@ public final class BerthClient implements AutoCloseable {
         }
     }
 
-    /** A callback may have interrupted its thread: to send then would close the sockets. */
+    /** Clears an interrupt left by a callback, which would close the sockets on the next send. */
     private static void clearInterrupt() {
         Thread.interrupted();
     }
 
-    /** Whoever saw the client open has its call in the queue once it has left. */
+    /** Rejects the calls of threads that saw the client open, waiting until they are enqueued. */
     private void refuseLate() {
         while (entering.get() > 0 || !handOver.isEmpty()) {
             final PendingCall call = handOver.poll();
@@ -280,7 +273,7 @@ public final class BerthClient implements AutoCloseable {
             if (call.callId > 0) {
                 client.cancel(call.callId);
             } else {
-                call.end(EndReason.CANCELLED); // nothing has left this process
+                call.end(EndReason.CANCELLED); // no request has been sent yet
             }
             return;
         }
@@ -294,7 +287,7 @@ public final class BerthClient implements AutoCloseable {
         }
     }
 
-    /** Names are taken apart once. */
+    /** Returns the handle of {@code tenant/function}, cached so that each name is parsed once. */
     private int handleOf(final String function) {
         int handle = handles.getValue(function);
         if (handle == UNKNOWN) {
@@ -317,8 +310,8 @@ public final class BerthClient implements AutoCloseable {
         entering.incrementAndGet();
         try {
             if (!closing) {
-                // A full queue loses the cancel: the call then ends by its deadline, which holds in
-                // any case.
+                // If the queue is full the cancellation is lost, and the call still finishes by its
+                // deadline.
                 handOver.offer(call);
                 cycle.wake();
             }
@@ -393,7 +386,7 @@ public final class BerthClient implements AutoCloseable {
         }
     }
 
-    /** A call on its way through the client; the future that its caller holds. */
+    /** A call in progress, which is also the future that its caller holds. */
     private static final class PendingCall extends InvocationFuture implements PayloadSource {
         private final BerthClient owner;
         private final String function;
@@ -402,10 +395,12 @@ public final class BerthClient implements AutoCloseable {
         private final long startedNs;
         private volatile boolean cancelAsked;
 
-        /** Only the client's thread touches it. */
+        /** Accessed only by the client's thread. */
         private long callId;
 
-        /** Set before the call is handed over; null: its result comes whole. */
+        /**
+         * The result stream, set before the call is enqueued; null if the result is not streamed.
+         */
         private ResultStream stream;
 
         PendingCall(

@@ -4,20 +4,18 @@ import io.berth.client.protocol.CallOutcome;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names a call: by its invocation or, where it was refused before it had one, by its request. */
+/** Identifies a call by its invocation id or, if it was rejected on arrival, by its request. */
 public record CallId(long invocationId, long clientId, int requestSlot, long sequence) {
-    /** Ids begin with the cell epoch, so none has fewer digits. */
+    /** Ids start with the cluster epoch, so they have at least 17 digits. */
     private static final Pattern FORM =
             Pattern.compile("(\\d{17,19})(?:\\.(\\d{1,5})\\.(\\d{1,18}))?");
 
-    /** Of {@link InvocationResult#invocationId}. */
+    /** Returns the id for an {@link InvocationResult#invocationId}. */
     public static CallId of(final long invocationId) {
         return new CallId(invocationId, 0, 0, 0);
     }
 
-    /**
-     * @return null: no request of the call was sent.
-     */
+    /** Returns the call's id, or null if no request was sent for it. */
     public static CallId of(final CallOutcome outcome) {
         return outcome.clientId() == 0
                 ? null
@@ -28,9 +26,7 @@ public record CallId(long invocationId, long clientId, int requestSlot, long seq
                         outcome.sequence());
     }
 
-    /**
-     * @return null: the text is none that {@link #toString} makes.
-     */
+    /** Parses the output of {@link #toString}. Returns null for any other text. */
     public static CallId parse(final String text) {
         final Matcher form = FORM.matcher(text);
         if (!form.matches()) {

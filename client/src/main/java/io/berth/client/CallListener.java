@@ -4,45 +4,37 @@ import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.Placement;
 import org.agrona.DirectBuffer;
 
-/** Told of the end of each call, exactly once, on the client's thread. */
+/** Receives the outcome of each call, exactly once, on the client's thread. */
 @FunctionalInterface
 public interface CallListener {
-    /**
-     * @param outcome valid during the callback only; its attachment is the caller's. May start
-     *     other calls.
-     */
+    /** Reports an outcome, which is valid only during this callback. It may start other calls. */
     void onCallEnded(CallOutcome outcome);
 
     /**
-     * The balancer has named the invocation of a call, by which operators describe and cancel it;
-     * another one after a retry. Told before the end, where there is such a name; must be short.
-     *
-     * @param attachment the caller's.
+     * Reports the invocation id that operators use to describe or cancel the call. A retry gets a
+     * new id. It is called before the outcome, if the call gets an id at all, and must be short.
      */
     default void onInvocationKnown(
             final long callId, final PayloadSource attachment, final long invocationId) {}
 
     /**
-     * The payload of a call is about to be sent under a placement; told before each try, also when
-     * it is sent again. Must be short.
-     *
-     * @param attachment the caller's.
-     * @param placement valid during the callback only.
+     * Called before each attempt to send a call's payload, including resends. It must be short, and
+     * the placement is valid only during this callback.
      */
     default void onPayloadLeaves(final PayloadSource attachment, final Placement placement) {}
 
     /**
-     * The result of a call that wants a stream begins; once, before its parts.
+     * Reports the start of a streamed result, once, before its first part.
      *
-     * @param contentType as the function has named it, empty: it has not.
-     * @param version the published version that runs; 0: $LATEST.
+     * @param contentType the type that the function set, or empty.
+     * @param version the published version that runs, or 0 for $LATEST.
      */
     default void onResultBegins(
             final PayloadSource attachment, final String contentType, final int version) {}
 
     /**
-     * Its next bytes, valid during the callback only. They were all only if the call ends RAN
-     * without a reason. A callback that throws has lost its part.
+     * Delivers the next part, valid only during this callback. The result is complete only if the
+     * outcome is RAN with reason NONE. If this callback throws, the part is lost.
      */
     default void onResultPart(
             final PayloadSource attachment,
@@ -51,8 +43,8 @@ public interface CallListener {
             final int length) {}
 
     /**
-     * How many bytes of those parts still wait for their reader. At 256 KiB no more come, and the
-     * function is held back. Asked in each turn while that is near.
+     * Returns how many delivered bytes are still unread. At 256 KiB delivery pauses, which applies
+     * back pressure to the function. Near that limit it is called in every duty cycle.
      */
     default int resultUnread(final PayloadSource attachment) {
         return 0;

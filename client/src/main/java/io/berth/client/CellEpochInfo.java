@@ -3,21 +3,20 @@ package io.berth.client;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
- * The cell epoch and what speaks against it (rule 2). Durations in nanoseconds.
+ * The cluster epoch, and any evidence that the state has regressed (rule 2).
  *
- * @param cellEpoch in force; 0 before the cell has settings.
- * @param heldFor the state was restored and issues nothing below an epoch of at least this; 0: it
- *     is not held.
- * @param raising whether a raise is under way.
- * @param settlingNs until workers are let in; 0: they are.
+ * @param cellEpoch the current epoch, or 0 before the cluster is initialised.
+ * @param heldFor the minimum epoch that a restored state needs before it places calls, or 0.
+ * @param raising whether the epoch is being raised.
+ * @param settlingNs the time until workers are admitted, or 0 if they are.
  * @param newestToken the last token issued.
- * @param highestEpochShown by a refused Hello since the last raise; 0: none was.
- * @param highestTokenShown by a refused Hello since the last raise; 0: none was.
- * @param workerProofs Hellos of workers since the last raise that showed numbers never issued.
- * @param clientProofs Hellos of clients since the last raise that showed numbers never issued.
- * @param raises so far.
- * @param givenUpInvocations open invocations that raises have ended so far.
- * @param givenUpSandboxes sandboxes that raises have given up so far.
+ * @param highestEpochShown the highest epoch in a rejected Hello since the last raise, or 0.
+ * @param highestTokenShown the highest token in a rejected Hello since the last raise, or 0.
+ * @param workerProofs worker Hellos since the last raise with numbers that were never issued.
+ * @param clientProofs client Hellos since the last raise with numbers that were never issued.
+ * @param raises how often the epoch has been raised.
+ * @param givenUpInvocations open invocations that all raises together have abandoned.
+ * @param givenUpSandboxes sandboxes that all raises together have abandoned.
  * @param reason NONE, or why the epoch was not raised.
  */
 public record CellEpochInfo(
@@ -34,7 +33,7 @@ public record CellEpochInfo(
         long givenUpInvocations,
         long givenUpSandboxes,
         RejectReason reason) {
-    /** The same, as the answer to a command that was done. */
+    /** Returns a copy that reports success. */
     CellEpochInfo done() {
         return new CellEpochInfo(
                 cellEpoch,
@@ -52,17 +51,12 @@ public record CellEpochInfo(
                 RejectReason.NONE);
     }
 
-    /**
-     * @return whether peers have shown numbers that this state never issued: it went back.
-     */
+    /** Whether peers have presented numbers that this state never issued, so it has regressed. */
     public boolean isProvenBack() {
         return workerProofs + clientProofs > 0;
     }
 
-    /**
-     * @return the least epoch that was surely never used, as far as the cell knows; above 127:
-     *     there is none left.
-     */
+    /** Returns the lowest epoch known to be unused. A value above 127 means that none is left. */
     public int nextEpoch() {
         return Math.max(heldFor, Math.max(cellEpoch, highestEpochShown) + 1);
     }

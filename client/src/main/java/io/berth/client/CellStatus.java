@@ -1,10 +1,10 @@
 package io.berth.client;
 
 /**
- * Counts of the replicated state at one log entry.
+ * Counts of the replicated state at one Raft log entry.
  *
- * @param sessions null: the leader's version does not tell.
- * @param bookings null: the cell is below feature level 2.
+ * @param sessions null if the leader's version does not report them.
+ * @param bookings null below feature level 2.
  */
 public record CellStatus(
         boolean initialised,
@@ -36,19 +36,18 @@ public record CellStatus(
         SessionUse sessions,
         Bookings bookings) {
     /**
-     * The bookings of the cell. All but {@code held} is what workers tell once a second.
+     * The cluster's bookings. All values except {@code held} are reported by workers once a second.
      *
-     * @param held slots that bookings hold; they are part of {@code inFlight}.
-     * @param running those that were running most of the time when their workers last told.
-     * @param laterRuns runs so far after the first of their booking: they are part of {@code
-     *     warmPlacements}, and cost no entry of the log.
-     * @param completed runs so far that ended COMPLETED; they are part of the cell's {@code
-     *     completed}.
-     * @param failed runs so far that failed, timed out or were cancelled.
+     * @param held the slots that bookings hold, included in {@code inFlight}.
+     * @param running the bookings that were busy most of the time in their last report.
+     * @param laterRuns the runs after the first of each booking. They are included in {@code
+     *     warmPlacements} and need no Raft log entry.
+     * @param completed the booked runs that succeeded, included in the cluster's {@code completed}.
+     * @param failed the booked runs that failed, timed out or were cancelled.
      */
     public record Bookings(int held, int running, long laterRuns, long completed, long failed) {}
 
-    /** One of a leader that does not tell of its sessions. */
+    /** Creates a status without session and booking figures. */
     public CellStatus(
             final boolean initialised,
             final long term,

@@ -1,4 +1,4 @@
 package io.berth.client;
 
-/** Both digests at one log entry; every node publishes its own for the same entry. */
+/** The state's two digests at one Raft log entry, for comparison with each node's own. */
 public record DigestMarkInfo(long term, long entries, long rollingDigest, long structuralDigest) {}

@@ -8,14 +8,14 @@ import io.berth.schemas.protocol.StartCause;
 import io.berth.schemas.protocol.StopCause;
 
 /**
- * What the leader remembers of a call, or of a booking with all its calls. Durations in nanoseconds
- * of cluster time; -1: never, or not known.
+ * The leader's record of a call, or of a booking with all its calls. Durations are nanoseconds of
+ * cluster time; -1 means never or unknown.
  *
- * @param placements how often it was placed.
- * @param runNs under a booking the mean of the runs last told.
- * @param lastRun under a booking the number of the last run that was told.
- * @param askedZone above 63: any.
- * @param zone of its worker.
+ * @param placements how often the call was placed.
+ * @param runNs the run time; for a booking, the mean of the last reported runs.
+ * @param lastRun for a booking, the number of the last reported run.
+ * @param askedZone the preferred zone; a value above 63 means any.
+ * @param zone the zone of the call's worker.
  * @param load null if the leader is of release 0.2.
  */
 public record ExplainedCall(
@@ -38,7 +38,7 @@ public record ExplainedCall(
         String functionName,
         String workerName,
         Load load) {
-    /** A call of which the leader knows nothing about load. */
+    /** Creates a record without load figures. */
     public ExplainedCall(
             final CallId id,
             final InvocationState state,
@@ -81,20 +81,20 @@ public record ExplainedCall(
     }
 
     /**
-     * What was in its way.
+     * What blocked the call.
      *
-     * @param reason why it was refused.
-     * @param cause what it waits for now, what it waited for when it was refused, or else what held
-     *     it longest.
+     * @param reason why it was rejected.
+     * @param cause what it waits for now, what it waited for when it was rejected, or else what
+     *     delayed it longest.
      */
     public record Obstacle(
             RejectReason reason, RejectReason cause, long limitCurrent, long limitAllowed) {}
 
     /**
-     * The sandboxes of its function when it came.
+     * The state of the function's sandboxes when the call arrived.
      *
-     * @param ahead calls that waited; -1: nothing is known of its arrival.
-     * @param stopCause of the last sandbox that went before.
+     * @param ahead the calls queued ahead of it, or -1 if its arrival was not recorded.
+     * @param stopCause why the function's last sandbox had been stopped.
      */
     public record Arrival(
             int idle,
@@ -106,13 +106,13 @@ public record ExplainedCall(
             long stoppedAgoNs) {}
 
     /**
-     * The start of its sandbox, and the worker before that.
+     * How the call's sandbox was started, and the state of its worker just before.
      *
-     * @param startCause NONE: nothing is known of it.
-     * @param workers that took sandboxes.
-     * @param onWorker sandboxes of the function there.
-     * @param inZone the same in the zone of the worker.
-     * @param highLoad whether the fleet was at the policy's high load.
+     * @param startCause why it was started, or NONE if the start was not recorded.
+     * @param workers the number of workers that accepted sandboxes.
+     * @param onWorker the function's sandboxes on the chosen worker.
+     * @param inZone the function's sandboxes in that worker's zone.
+     * @param highLoad whether the workers' load had reached the policy's high-load threshold.
      */
     public record Start(
             StartCause startCause,

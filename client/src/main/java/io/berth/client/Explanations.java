@@ -6,8 +6,8 @@ import io.berth.wire.RecordFields;
 import java.util.List;
 
 /**
- * Asks the leader what it remembers of calls. Has the thread, session and timeout of its {@link
- * AdminClient}. Calls of tenants that the key does not have are not there.
+ * Queries the leader's records of recent calls, with the thread, session and timeout of its {@link
+ * AdminClient}. Only calls of the key's own tenants are visible.
  */
 public final class Explanations {
     private final AdminQuestions questions;
@@ -16,17 +16,15 @@ public final class Explanations {
         this.questions = questions;
     }
 
-    /**
-     * @return null: it is forgotten, or never was.
-     */
+    /** Returns the call's record, or null if the leader has none. */
     public ExplainedCall ofCall(final CallId id) {
         final List<ExplainedCall> calls = ask(id, "", "");
         return calls == null || calls.isEmpty() ? null : calls.get(0);
     }
 
     /**
-     * @return its last calls, then its last refusals, the newest first; null: there is no such
-     *     function.
+     * Returns the function's latest calls and then its latest rejections, each newest first, or
+     * null if the function does not exist.
      */
     public List<ExplainedCall> ofFunction(final String tenant, final String name) {
         AdminNames.checkName("tenant", tenant);
@@ -49,7 +47,7 @@ public final class Explanations {
         if (reply.id() < 0 || reply.id() > calls.size()) {
             throw new AdminException("explain: part of the response was lost; try again");
         }
-        // Those before are of a leader that did not come to its end.
+        // Drop earlier entries, which came from a leader that did not finish its response.
         return List.copyOf(calls.subList(calls.size() - (int) reply.id(), calls.size()));
     }
 }

@@ -3,15 +3,15 @@ package io.berth.client;
 import io.berth.schemas.protocol.BookingMode;
 
 /**
- * A function with its counts: slots held, waiting, and its sandboxes by state.
+ * A function with its counts of calls in flight, queued calls and sandboxes by state.
  *
- * @param provisionedAllocated of the provisioned sandboxes: started or starting.
- * @param provisionedAvailable of these: started.
- * @param spillOvers grants so far beyond the provisioned sandboxes.
+ * @param provisionedAllocated provisioned sandboxes that are started or starting.
+ * @param provisionedAvailable provisioned sandboxes that are started.
+ * @param spillOvers placements so far that exceeded the provisioned sandboxes.
  * @param scaleUpTokens sandboxes that may be started on demand now.
- * @param startProblem why its last start failed, empty where that is not so.
- * @param bookings null: the cell is below feature level 2.
- * @param perSandbox calls that a sandbox takes at once.
+ * @param startProblem why the last start failed, or empty if it succeeded.
+ * @param bookings null below feature level 2.
+ * @param perSandbox the maximum number of concurrent calls in one sandbox.
  */
 public record FunctionInfo(
         long functionId,
@@ -32,15 +32,15 @@ public record FunctionInfo(
     /**
      * The bookings of a function.
      *
-     * @param mode what {@link AdminClient#setBookings} sets.
-     * @param allowed whether mode and time limit allow bookings.
-     * @param held slots that they hold; these are part of {@code inFlight}.
-     * @param running those that were running most of the time when their workers last told, as they
-     *     do once a second.
+     * @param mode the mode set by {@link AdminClient#setBookings}.
+     * @param allowed whether the mode and the function's timeout allow bookings.
+     * @param held the slots that bookings hold, included in {@code inFlight}.
+     * @param running the bookings that were busy most of the time in their last once-a-second
+     *     report.
      */
     public record Bookings(BookingMode mode, boolean allowed, int held, int running) {}
 
-    /** One whose last start did not fail. */
+    /** Creates a value with no start problem, no bookings and one call per sandbox. */
     public FunctionInfo(
             final long functionId,
             final FunctionSettings settings,

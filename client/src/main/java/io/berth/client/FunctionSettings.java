@@ -6,24 +6,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Settings of a function. Durations in nanoseconds.
+ * The settings of a function. Durations are in nanoseconds.
  *
  * @param tenant name of the tenant, 1 to 64 bytes.
  * @param name name of the function, 1 to 64 bytes.
  * @param kind what runs in its sandboxes.
- * @param code HANDLER: path of the jar, #, class name. SYNTHETIC: empty. PROCESS: SHA-256 of the
- *     manifest, 64 hex digits.
- * @param timeoutNs time limit of a run, 1 ms to 24 h.
- * @param keepAliveNs an idle sandbox is stopped after this, 1 ms to 24 h.
- * @param expectedStartUpNs first estimate of a start; SYNTHETIC: how long it takes.
- * @param memoryMb memory of a sandbox.
- * @param reservedConcurrency floor and cap of the invocations in flight, 0: the function is
- *     switched off, {@link #NONE_RESERVED}: it shares what its tenant has not reserved.
- * @param maxQueued bound of the waiting queue.
- * @param provisionedConcurrency sandboxes kept started, 0: none.
- * @param scaleUpSize sandboxes that may be started in a period of the policy, 0: as the policy
- *     says.
- * @param labels that a worker must carry, separated by commas; empty: none.
+ * @param code for HANDLER, {@code path/of.jar#class.Name}; for SYNTHETIC, empty; for PROCESS, the
+ *     SHA-256 of the manifest in 64 hex digits.
+ * @param timeoutNs the timeout of a run, 1 ms to 24 h.
+ * @param keepAliveNs how long an idle sandbox is kept, 1 ms to 24 h.
+ * @param expectedStartUpNs the initial estimate of the start-up time; for SYNTHETIC, the real one.
+ * @param memoryMb the memory of each sandbox.
+ * @param reservedConcurrency concurrency that is guaranteed to the function, and its maximum. 0
+ *     disables the function; {@link #NONE_RESERVED} shares the tenant's unreserved concurrency.
+ * @param maxQueued the maximum number of queued calls.
+ * @param provisionedConcurrency the number of sandboxes that are kept started.
+ * @param scaleUpSize sandboxes that may start in each scale-up period; 0 uses the policy's value.
+ * @param labels the comma-separated labels that a worker must have; may be empty.
  */
 public record FunctionSettings(
         String tenant,
@@ -42,7 +41,9 @@ public record FunctionSettings(
     /** No concurrency is reserved. */
     public static final long NONE_RESERVED = 0xFFFF_FFFFL;
 
-    /** Nothing provisioned, the scale-up rate of the policy, no labels required. */
+    /**
+     * Creates settings with no provisioned concurrency, no labels and the policy's scale-up rate.
+     */
     public FunctionSettings(
             final String tenant,
             final String name,
@@ -78,12 +79,12 @@ public record FunctionSettings(
         return Drafts.record(FunctionSettings.class, draft);
     }
 
-    /** The same with what this changes. */
+    /** Returns a copy with the given change applied. */
     public FunctionSettings with(final Consumer<Draft> change) {
         return Drafts.changed(this, new Draft(), change);
     }
 
-    /** Settings on their way to be others. */
+    /** A mutable copy of the settings, initialised with the defaults. */
     public static final class Draft {
         public String tenant;
         public String name;

@@ -7,12 +7,12 @@ import java.util.List;
 /**
  * The versions and aliases of a function at one moment.
  *
- * @param functionId 0: there is no such function.
- * @param revision grows with each change of the function, its versions and aliases.
+ * @param functionId 0 if the function does not exist.
+ * @param revision grows with each change of the function, its versions or its aliases.
  * @param nextVersion the number that the next published version gets.
  * @param qualifiers {@code $LATEST}, then the versions, the oldest first, then the aliases.
- * @param formerCode the code that a rollback of the function brings back.
- * @param document SHA-256 of what front ends keep of the function; empty: nothing.
+ * @param formerCode the code that a rollback of the function restores.
+ * @param document the SHA-256 of the metadata that front ends store for the function, or empty.
  */
 public record FunctionVersions(
         String tenant,
@@ -27,7 +27,7 @@ public record FunctionVersions(
         return functionId != 0;
     }
 
-    /** {@code $LATEST}, a version or an alias; null: there is none of that name. */
+    /** Returns {@code $LATEST}, a version or an alias by name, or null if there is none. */
     public Qualifier find(final String qualifier) {
         return qualifiers.stream()
                 .filter(one -> one.name().equals(qualifier))
@@ -40,14 +40,14 @@ public record FunctionVersions(
         return qualifiers.stream().filter(one -> !one.isAlias()).toList();
     }
 
-    /** As {@link #find}, of {@code NAME:QUALIFIER}. */
+    /** Like {@link #find}, for a name of the form {@code NAME:QUALIFIER}. */
     public Qualifier findQualified(final String qualified) {
         return qualified.startsWith(name + ':')
                 ? find(qualified.substring(name.length() + 1))
                 : null;
     }
 
-    /** By name. */
+    /** Returns the aliases, sorted by name. */
     public List<Qualifier> aliases() {
         return qualifiers.stream()
                 .filter(one -> one.isAlias())
@@ -63,12 +63,12 @@ public record FunctionVersions(
                 .toList();
     }
 
-    /** What the cell calls a version; for 0, the function. */
+    /** Returns {@code NAME:VERSION}, or only the function's name for version 0. */
     public String nameOf(final int version) {
         return version == 0 ? name : name + ':' + version;
     }
 
-    /** A change that is made for the result sets this document, too. */
+    /** Returns a copy with this document, which any change made with the copy also stores. */
     public FunctionVersions withDocument(final String digest) {
         return new FunctionVersions(
                 tenant, name, functionId, revision, nextVersion, qualifiers, formerCode, digest);

@@ -5,7 +5,7 @@ import io.berth.client.protocol.Placement;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 
-/** Keeps what the caller's listener throws from the protocol. */
+/** Passes the exceptions of the caller's listener to the error handler, not to the protocol. */
 final class GuardedListener implements CallListener {
     private final CallListener listener;
     private final ErrorHandler errorHandler;

@@ -1,8 +1,8 @@
 package io.berth.client;
 
 /**
- * Calls that wait in a client for one of its bookings. They are no invocations yet.
+ * Calls that wait inside a client for one of its bookings. They have no invocation ids yet.
  *
- * @param calls over all functions, as the client last told; it does once a second.
+ * @param calls the total for all functions, which the client reports once a second.
  */
 public record HeldCallsInfo(long clientId, int calls) {}

@@ -1,9 +1,6 @@
 package io.berth.client;
 
-/**
- * The settings that a cell is initialised with, once; every node decides by them from then on.
- * Durations in nanoseconds.
- */
+/** The settings that initialise a cluster, once, and that all nodes use from then on. */
 public record InitialCellSettings(
         long seed,
         long secretKeyHigh,

@@ -1,6 +1,6 @@
 package io.berth.client;
 
-/** A call did not return a result; the message is one line. */
+/** A call did not return a result. The message is a single line. */
 public final class InvocationException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -11,9 +11,7 @@ public final class InvocationException extends RuntimeException {
         this.result = result;
     }
 
-    /**
-     * @return how the call ended.
-     */
+    /** Returns the call's outcome. */
     public InvocationResult result() {
         return result;
     }

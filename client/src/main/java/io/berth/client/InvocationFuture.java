@@ -3,9 +3,9 @@ package io.berth.client;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A call under way. Completes normally, exactly once, with how it ended; {@link #cancel} alone
- * completes it at once, with a {@link java.util.concurrent.CancellationException}. All methods from
- * any thread.
+ * A call in progress. The future completes normally with the outcome, exactly once. Only {@link
+ * #cancel} completes it exceptionally, with a {@link java.util.concurrent.CancellationException}.
+ * All methods are thread-safe.
  */
 public abstract class InvocationFuture extends CompletableFuture<InvocationResult> {
     private volatile long invocationId;
@@ -17,7 +17,7 @@ public abstract class InvocationFuture extends CompletableFuture<InvocationResul
                 new InvocationFuture() {
                     @Override
                     public void requestCancel() {
-                        // it is over
+                        // the call has already finished
                     }
 
                     @Override
@@ -31,8 +31,8 @@ public abstract class InvocationFuture extends CompletableFuture<InvocationResul
     }
 
     /**
-     * @return the invocation by the balancer's name, for {@link AdminClient#describeInvocation} and
-     *     {@link AdminClient#cancelInvocation}; 0: not known yet. A retry has another one.
+     * Returns the id for {@link AdminClient#describeInvocation} and {@link
+     * AdminClient#cancelInvocation}, or 0 if it is not known yet. A retry gets a new id.
      */
     public final long invocationId() {
         return invocationId;
@@ -43,16 +43,16 @@ public abstract class InvocationFuture extends CompletableFuture<InvocationResul
     }
 
     /**
-     * Asks for the call to be ended and leaves the future to tell how it was: NOT_RUN(CANCELLED)
-     * where it had not begun, RAN(CANCELLED) where its run was ended, by the worker's word, and its
-     * ordinary end where that was sooner. Repeated, it does nothing more.
+     * Cancels the call and lets the future report the outcome: NOT_RUN(CANCELLED) if it had not
+     * started, RAN(CANCELLED) if the worker stopped it, or its normal outcome if it finished first.
+     * Calling this again has no effect.
      */
     public abstract void requestCancel();
 
     /**
-     * Asks for the call to be ended and completes the future at once: how it ended is not told.
+     * Cancels the call and completes the future immediately, without reporting the outcome.
      *
-     * @param mayInterruptIfRunning not used: a run is always interrupted.
+     * @param mayInterruptIfRunning ignored: a running call is always interrupted.
      */
     @Override
     public abstract boolean cancel(boolean mayInterruptIfRunning);

@@ -7,26 +7,26 @@ import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
- * An open invocation, or a slot that is still counted though its invocation was told LOST.
- * Durations in nanoseconds of cluster time.
+ * An open invocation, or a slot that still counts although its invocation was reported LOST.
+ * Durations are nanoseconds of cluster time.
  *
- * @param invocationId 0: told LOST.
- * @param clientId 0: no answer is owed any more.
- * @param token fencing token of its placement, 0: none.
- * @param sandboxId 0: not placed.
- * @param workerId 0: not placed.
- * @param worker its name, empty: not placed.
- * @param ageNs since its first arrival.
- * @param remainingNs until its deadline, 0 once passed; of a LOST one until its slot is free, 0:
- *     when its worker ends.
- * @param placedNs since its placement, 0: not placed.
- * @param position how many wait before it in the queue of its function.
+ * @param invocationId 0 once it was reported LOST.
+ * @param clientId 0 if no client is waiting for a response any more.
+ * @param token the fencing token of its placement, or 0.
+ * @param sandboxId 0 if it is not placed.
+ * @param workerId 0 if it is not placed.
+ * @param worker the worker's name, or empty if it is not placed.
+ * @param ageNs the time since it first arrived.
+ * @param remainingNs the time until its deadline, or 0 once that has passed. For a LOST one, the
+ *     time until its slot is freed, or 0 if that happens when its worker exits.
+ * @param placedNs the time since its placement, or 0 if it is not placed.
+ * @param position the number of calls ahead of it in its function's queue.
  * @param state QUEUED, PLACED or LOST.
- * @param cause what it waits for, NONE: it does not wait.
- * @param priority class 0 (first) to 2.
- * @param cancelling its end is wanted and waits for the worker's word.
+ * @param cause what it waits for, or NONE.
+ * @param priority from 0 (highest) to 2.
+ * @param cancelling whether a cancellation is waiting for the worker's confirmation.
  * @param kind how it was placed.
- * @param booking null: it is none.
+ * @param booking null if it is not a booking.
  */
 public record InvocationInfo(
         long invocationId,
@@ -49,16 +49,15 @@ public record InvocationInfo(
         PlacementKind kind,
         Booking booking) {
     /**
-     * A placement that lasts for many runs. Its worker tells of it once a second.
+     * A placement that is valid for many runs. Its worker reports on it once a second.
      *
-     * @param lastRun number of the last run that had begun when its worker last told; 0: it has not
-     *     told yet.
-     * @param running whether it was running most of the time then.
-     * @param ending whether its worker was told to end it.
+     * @param lastRun the number of the last run started, as last reported; 0 before any report.
+     * @param running whether it was busy most of the time in that report.
+     * @param ending whether its worker was ordered to end it.
      */
     public record Booking(long lastRun, boolean running, boolean ending) {}
 
-    /** One that is no booking. */
+    /** Creates an invocation that is not a booking. */
     public InvocationInfo(
             final long invocationId,
             final long functionId,
@@ -102,7 +101,7 @@ public record InvocationInfo(
 
     static InvocationInfo of(
             final InvocationPageDecoder.InvocationsDecoder item, final Booking booking) {
-        // The texts stand in this order in the message.
+        // Variable-length fields must be read in the order of the message.
         final String tenant = item.tenant();
         final String function = item.functionName();
         final String worker = item.workerName();

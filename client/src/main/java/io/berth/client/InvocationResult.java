@@ -11,30 +11,29 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a call of {@link BerthClient} ended. Durations in nanoseconds.
+ * The outcome of a call made with {@link BerthClient}. Durations are in nanoseconds.
  *
  * @param end NOT_RUN, RAN or UNKNOWN.
- * @param reason why; NONE with RAN: the function returned.
- * @param payload the result, or the text of the function error; empty where there is none.
- * @param placementKind how the last placement was made; NONE: there was none.
- * @param workerId worker of the last placement, 0: none.
- * @param invocationId invocation of the last placement, 0: none.
- * @param attempts requests made.
- * @param retryAfterNs earliest sensible retry by the caller, 0: not known.
- * @param placementLatencyNs from the intended start to the arrival of the first placement, -1:
- *     there was none.
- * @param totalNs from the intended start to the end.
- * @param runNs run time by the worker's word, 0: not known.
- * @param cause with NOT_RUN(DEADLINE) and NOT_RUN(START_FAILED): what it waited for at the end;
- *     NONE: not known.
- * @param limitOwnerId with NOT_RUN for a limit: the function id or tenant index that it belongs to;
- *     0 with a limit of neither.
- * @param limitCurrent with NOT_RUN for a limit: what was in use.
- * @param limitAllowed with NOT_RUN for a limit: the limit.
- * @param message all of this in one line, as people read it.
- * @param attributes of a function error; of a result if the call had attributes or was read as a
- *     stream.
- * @param version the published version that was called; 0: $LATEST.
+ * @param reason the reason for {@code end}; RAN with NONE means that the function returned.
+ * @param payload the result or the function's error text; empty if there is neither.
+ * @param placementKind the kind of the last placement, or NONE if there was none.
+ * @param workerId the worker of the last placement, or 0.
+ * @param invocationId the invocation of the last placement, or 0.
+ * @param attempts the number of requests sent.
+ * @param retryAfterNs how long to wait before a retry, or 0 if unknown.
+ * @param placementLatencyNs the time from the intended start to the first placement, or -1.
+ * @param totalNs the time from the intended start to the outcome.
+ * @param runNs the run time that the worker reported, or 0 if unknown.
+ * @param cause for NOT_RUN(DEADLINE) and NOT_RUN(START_FAILED), what the call last waited for; NONE
+ *     if unknown.
+ * @param limitOwnerId if a limit rejected the call, the function id or tenant index that owns the
+ *     limit; 0 for other limits.
+ * @param limitCurrent if a limit rejected the call, how much of it was in use.
+ * @param limitAllowed if a limit rejected the call, its maximum.
+ * @param message the outcome as one human-readable line.
+ * @param attributes the attributes of a function error, or of a result if the call had attributes
+ *     or was streamed.
+ * @param version the published version that was called, or 0 for $LATEST.
  * @param startProblem why the last start of a sandbox failed, if the call did not run for that
  *     reason; otherwise empty. {@link io.berth.wire.StartProblemText} describes its form.
  */
@@ -102,7 +101,7 @@ public record InvocationResult(
 
     private static final byte[] EMPTY = new byte[0];
 
-    /** Without attributes, of $LATEST. */
+    /** Creates a result of $LATEST without attributes. */
     public InvocationResult(
             final ClientEnd end,
             final EndReason reason,
@@ -178,7 +177,7 @@ public record InvocationResult(
                 : "";
     }
 
-    /** A call that ends here between two requests waited for what the last one was rejected for. */
+    /** If a call timed out between retries, the cause is the reason for its last rejection. */
     private static EndReason causeOf(final EndReason reason, final Rejection rejection) {
         if (reason == rejection.reason()) {
             return rejection.cause();
@@ -207,17 +206,12 @@ public record InvocationResult(
                 EndText.of(ClientEnd.NOT_RUN, reason, function, rejection));
     }
 
-    /**
-     * @return whether the function ran and returned.
-     */
+    /** Whether the function ran and returned a result. */
     public boolean isOk() {
         return end == ClientEnd.RAN && reason == EndReason.NONE;
     }
 
-    /**
-     * @return the payload of a function that ran and returned.
-     * @throws InvocationException in every other case, its message in one line.
-     */
+    /** Returns the result, or throws an {@link InvocationException} unless {@link #isOk}. */
     public byte[] orThrow() {
         if (!isOk()) {
             throw new InvocationException(this);
@@ -225,9 +219,7 @@ public record InvocationResult(
         return payload;
     }
 
-    /**
-     * @return the payload as UTF-8 text.
-     */
+    /** Returns the payload as UTF-8 text. */
     public String text() {
         return new String(payload, StandardCharsets.UTF_8);
     }

@@ -25,23 +25,23 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * The low-level client: one thread, callbacks, nothing allocated for a call once warm. Whoever owns
- * it calls {@link #doWork} in a loop, at least every few milliseconds, and every other method from
- * that same thread; a pause of more than 10 s costs the session, and the client seeks another.
+ * The low-level client: single-threaded, callback-based, and allocation-free once warm. Its owner
+ * must call {@link #doWork} at least every few milliseconds, and call all other methods from the
+ * same thread. After a pause of more than 10 s the session is lost and the client reconnects.
  */
 public final class InvokeClient implements AutoCloseable {
     private static final long GOODBYE_LIMIT_NS = 200_000_000L;
     private static final int LONGEST_NAME = 64;
 
-    /** After so long without a turn more may have come than is heard in one. */
+    /** After a pause this long, more messages may be pending than one poll receives. */
     private static final long PAUSE_NS = 50_000_000L;
 
-    /** Session and connections are seen to about once a second. */
+    /** The longest idle wait; the session and connections need upkeep about once a second. */
     private static final long LONGEST_WAIT_NS = 100_000_000L;
 
     private static final long PRESSED_WAIT_NS = 200_000L;
 
-    /** So often it is then looked again whether more has come, before calls are seen to. */
+    /** The maximum number of receive rounds after such a pause, before deadlines are checked. */
     private static final int MAX_ROUNDS = 32;
 
     private final InvokeClientContext ctx;
@@ -59,7 +59,7 @@ public final class InvokeClient implements AutoCloseable {
     private long nowNs;
     private long callersLongestNs;
 
-    /** Something lies with the driver that it has not been told of. */
+    /** A message was offered since the media driver was last woken. */
     private boolean hasOffered;
 
     private boolean working;
@@ -94,10 +94,7 @@ public final class InvokeClient implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts connecting; calls may be made at once and wait, within their deadlines, until it is
-     * connected.
-     */
+    /** Starts connecting. Calls may be made immediately, and wait until their deadlines. */
     public static InvokeClient connect(final InvokeClientContext context) {
         JdkAccess.require();
         return new InvokeClient(context);
@@ -126,10 +123,7 @@ public final class InvokeClient implements AutoCloseable {
                         ctx.errorHandler());
     }
 
-    /**
-     * @return a handle of the function, for {@link InvokeRequest#functionHandle}; ask for it once
-     *     and keep it.
-     */
+    /** Returns a handle for {@link InvokeRequest#functionHandle}. Request it once and keep it. */
     public int function(final String tenant, final String name) {
         checkName("tenant", tenant);
         if (!Qualifier.isPossibleFunction(name)) {
@@ -138,17 +132,17 @@ public final class InvokeClient implements AutoCloseable {
         return protocol.function(tenant, name);
     }
 
-    /** For a name that {@link #function} had no room for; its handle was another's until now. */
+    /** Like {@link #function} for a full name table: takes over the handle of an unused name. */
     int replaceFunction(final String tenant, final String name) {
         return protocol.replaceFunction(tenant, name);
     }
 
     /**
-     * Starts a call of the function in the request with the payload of the attachment.
+     * Starts a call. Its outcome may be reported before this method returns.
      *
-     * @param request copied; may be reused after this returns.
-     * @param payload comes back with the outcome; its bytes must not change before.
-     * @return id of the call. Its end may be told before this returns.
+     * @param request is copied, so it may be reused after this returns.
+     * @param payload is returned with the outcome; its bytes must not change until then.
+     * @return the call's id, for {@link #cancel}.
      */
     public long invoke(final InvokeRequest request, final PayloadSource payload) {
         request.payloadLength(payload.payloadLength());
@@ -162,9 +156,7 @@ public final class InvokeClient implements AutoCloseable {
         protocol.cancel(nowNs, callId);
     }
 
-    /**
-     * @return a measure of work done; on 0 the caller waits, best with {@link #idle}.
-     */
+    /** Runs one duty cycle and returns the amount of work done. On 0, wait with {@link #idle}. */
     public int doWork() {
         if (closed) {
             return 0;
@@ -186,27 +178,23 @@ public final class InvokeClient implements AutoCloseable {
     }
 
     /**
-     * Waits after a turn that found nothing, until something arrives, is due, or {@link #wake} is
-     * called. For whoever calls {@link #doWork}, who may wait in a way of its own as well.
+     * Waits after an empty duty cycle until a message arrives, a timer is due or {@link #wake} is
+     * called. The caller of {@link #doWork} may use its own idle strategy instead.
      *
-     * @param work what the turn did; with more than 0 there is no wait.
-     * @param longestNs the caller has something else to do then.
+     * @param work the result of {@link #doWork}; if it is above 0, this returns immediately.
+     * @param longestNs the maximum wait.
      */
     public void idle(final int work, final long longestNs) {
         callersLongestNs = longestNs;
         idle.idle(work);
     }
 
-    /** Ends the wait of the thread in {@link #idle}, or its next one; any thread. */
+    /** Wakes the thread from its current or next {@link #idle}. Any thread may call this. */
     public void wake() {
         driver.wake();
     }
 
-    /**
-     * Works until the condition holds. @return whether it did within the limit.
-     *
-     * @param condition looked at after each turn.
-     */
+    /** Runs duty cycles until the condition holds. Returns false on timeout or interruption. */
     public boolean workUntil(final BooleanSupplier condition, final long limitNs) {
         final long endNs = clock.nanoTime() + limitNs;
         int work = doWork();
@@ -226,7 +214,7 @@ public final class InvokeClient implements AutoCloseable {
     }
 
     /**
-     * Returns the time until the next turn is due, for a thread that does not call {@link #idle}.
+     * Returns the time until the next duty cycle, for a thread that does not call {@link #idle}.
      */
     long untilDueNs() {
         callersLongestNs = Long.MAX_VALUE;
@@ -241,7 +229,7 @@ public final class InvokeClient implements AutoCloseable {
         return Math.max(0, Math.min(callersLongestNs, wakeNs - clock.nanoTime()));
     }
 
-    /** Whether something is to be tried again soon, though nothing may arrive until then. */
+    /** Whether something must be retried soon, even if no message arrives to wake the thread. */
     private boolean isPressed() {
         return !link.isSettled() || protocol.nextWakeNs() == Long.MIN_VALUE;
     }
@@ -260,9 +248,9 @@ public final class InvokeClient implements AutoCloseable {
     }
 
     /**
-     * After a pause of this thread what has come is heard before deadlines are judged: the result
-     * of a call that seems late may be there already. More than a receive window can't have come
-     * from one peer.
+     * Receives messages. After a pause it drains the backlog before deadlines are checked, because
+     * the result of a call that seems late may already be there. The backlog of each peer is at
+     * most one receive window.
      */
     private int receive() {
         final long lastNs = nowNs;
@@ -285,9 +273,7 @@ public final class InvokeClient implements AutoCloseable {
         return aeron.isClosed() ? work : work + connections.poll(nowNs) + bulk.poll(nowNs);
     }
 
-    /**
-     * @return whether the balancer has answered on the current session.
-     */
+    /** Whether the cluster has accepted this client on the current session. */
     public boolean isReady() {
         return protocol.isReady();
     }
@@ -300,24 +286,17 @@ public final class InvokeClient implements AutoCloseable {
         return closed;
     }
 
-    /**
-     * @return whether there is no session because the cell has none left for callers.
-     */
+    /** Whether the client has no session because the cluster is at its limit for callers. */
     public boolean isTurnedAway() {
         return !link.isConnected() && link.sessionsTaken();
     }
 
-    /**
-     * Why the cell does not let this client call, for its key, and what to do; empty: it does, or
-     * has not said.
-     */
+    /** Returns why the cluster refuses this client's key, with the remedy, or an empty string. */
     public String refusal() {
         return protocol.notAllowed();
     }
 
-    /**
-     * @return the clock of all times of this client: monotonic, in nanoseconds.
-     */
+    /** Returns the monotonic clock that all of this client's times use. */
     public long nanoTime() {
         return clock.nanoTime();
     }
@@ -326,16 +305,12 @@ public final class InvokeClient implements AutoCloseable {
         return protocol.openCalls();
     }
 
-    /**
-     * @return client id issued by the balancer, 0: none yet.
-     */
+    /** Returns the id that the cluster assigned to this client, or 0 if it has none yet. */
     public long clientId() {
         return protocol.clientId();
     }
 
-    /**
-     * @return the newest leadership term heard of, {@link Long#MIN_VALUE}: none.
-     */
+    /** Returns the highest leadership term seen, or {@link Long#MIN_VALUE} if none. */
     public long leadershipTerm() {
         return protocol.highestTerm();
     }
@@ -344,49 +319,39 @@ public final class InvokeClient implements AutoCloseable {
         return protocol.counters();
     }
 
-    /**
-     * @return messages from balancer or workers that were dropped because they were not sound.
-     */
+    /** Returns the number of malformed messages from the cluster and workers that were dropped. */
     public long malformed() {
         return link.malformed() + protocol.malformed() + connections.tooLong() + bulk.tooLong();
     }
 
-    /**
-     * @return exceptions thrown by the listener.
-     */
+    /** Returns the number of exceptions that the listener has thrown. */
     public long listenerErrors() {
         return listener.errors();
     }
 
-    /**
-     * @return sessions opened so far.
-     */
+    /** Returns the number of sessions opened so far. */
     public long sessions() {
         return link.sessions();
     }
 
-    /**
-     * @return attempts to open a session that failed so far.
-     */
+    /** Returns the number of failed attempts to open a session. */
     public long failedAttempts() {
         return link.failedAttempts();
     }
 
-    /**
-     * @return what the last failed attempt to connect said, empty: none failed.
-     */
+    /** Returns the error of the last failed connection attempt, or an empty string. */
     public String lastFailure() {
         return link.lastFailure();
     }
 
     /**
-     * Ends every open call as far as its end is known, says goodbye, and frees everything; called
-     * by a listener, at the end of the {@link #doWork} that told it.
+     * Finishes all open calls as NOT_RUN or UNKNOWN, disconnects and frees all resources. If a
+     * listener calls it, it takes effect at the end of the current {@link #doWork}.
      */
     @Override
     public void close() {
         if (working) {
-            closeAsked = true; // what is being polled must not be freed
+            closeAsked = true; // resources must not be freed while they are being polled
             return;
         }
         if (closed) {
@@ -407,8 +372,8 @@ public final class InvokeClient implements AutoCloseable {
     }
 
     /**
-     * A session can be closed without a word reaching us, and a leader that is cut off or stopped
-     * takes what is sent to it: then nobody answers, and another session is sought beside this one.
+     * Opens a second session if the leader stays silent. The first may have been closed unnoticed,
+     * or may lead to a partitioned or paused leader that accepts messages but never responds.
      */
     private void watchSilence() {
         if (!link.isConnected()) {
@@ -418,7 +383,7 @@ public final class InvokeClient implements AutoCloseable {
         }
     }
 
-    /** Up to a quarter more for each client, so that many of them do not connect at once. */
+    /** Adds up to a quarter of jitter to the limit, so that clients do not reconnect together. */
     private long silenceLimitNs() {
         final long limitNs = ctx.silenceLimitNs();
         return limitNs + Long.remainderUnsigned(ctx.entropy().getAsLong(), limitNs / 4 + 1);

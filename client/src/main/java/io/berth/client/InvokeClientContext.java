@@ -17,7 +17,7 @@ import org.agrona.ErrorHandler;
 
 /** Configuration of an {@link InvokeClient}. */
 public final class InvokeClientContext implements Cloneable {
-    /** System property, or BERTH_CLIENT_BOOKINGS in the environment: on or off. */
+    /** The system property that turns bookings on or off; BERTH_CLIENT_BOOKINGS does the same. */
     public static final String BOOKINGS = "berth.client.bookings";
 
     private enum Choice {
@@ -41,10 +41,7 @@ public final class InvokeClientContext implements Cloneable {
     private long workerIdleCloseNs = TimeUnit.MINUTES.toNanos(5);
     private long silenceLimitNs = TimeUnit.SECONDS.toNanos(5);
 
-    /**
-     * Validates, and derives what was not set; an IllegalArgumentException says in one line what is
-     * wrong.
-     */
+    /** Validates the settings and fills in defaults. Throws IllegalArgumentException if invalid. */
     public InvokeClientContext conclude() {
         ingressEndpoints = IngressEndpoints.parse(ingressEndpoints);
         if (listener == null) {
@@ -83,7 +80,7 @@ public final class InvokeClientContext implements Cloneable {
         return choice == null ? settings.bookings() : choice == Choice.ON;
     }
 
-    /** A copy, to be changed without changing this. */
+    /** Returns an independent copy. */
     @Override
     public InvokeClientContext clone() {
         try {
@@ -93,9 +90,7 @@ public final class InvokeClientContext implements Cloneable {
         }
     }
 
-    /**
-     * @param endpoints {@code 0=host:port,1=host:port,…}, one for each node.
-     */
+    /** Sets the nodes' ingress endpoints: {@code 0=host:port,1=host:port,…}. */
     public InvokeClientContext ingressEndpoints(final String endpoints) {
         this.ingressEndpoints = endpoints;
         return this;
@@ -106,8 +101,8 @@ public final class InvokeClientContext implements Cloneable {
     }
 
     /**
-     * @param address IP literal of this host that the nodes can reach; unset: the one used towards
-     *     the first node.
+     * Sets the IP literal at which the nodes can reach this host. The default is the local address
+     * of the route to the first node.
      */
     public InvokeClientContext egressAddress(final String address) {
         this.egressAddress = address;
@@ -119,8 +114,8 @@ public final class InvokeClientContext implements Cloneable {
     }
 
     /**
-     * @param directory of a running media driver; unset: the client starts one of its own, with one
-     *     thread.
+     * Sets the directory of a running media driver. By default the client launches its own, with
+     * one thread.
      */
     public InvokeClientContext aeronDirectoryName(final String directory) {
         this.aeronDirectoryName = directory;
@@ -132,9 +127,8 @@ public final class InvokeClientContext implements Cloneable {
     }
 
     /**
-     * @param client shared by clients that one thread runs, and closed by its owner after them;
-     *     where its conductor has an invoker, the clients run it. Unset: the client has one of its
-     *     own.
+     * Sets an Aeron client to share among clients that one thread runs; its owner closes it after
+     * them. If its conductor uses an invoker, the clients run it. By default each has its own.
      */
     public InvokeClientContext aeron(final Aeron client) {
         this.aeron = client;
@@ -146,10 +140,9 @@ public final class InvokeClientContext implements Cloneable {
     }
 
     /**
-     * @param runs whether the thread that calls {@link InvokeClient#doWork} runs the client's own
-     *     media driver, too: it then waits on the sockets itself, and no call is handed from thread
-     *     to thread. It must never be interrupted, and a pause of 5 s costs its connections.
-     *     Without effect where another driver is to be used.
+     * Sets whether the thread that calls {@link InvokeClient#doWork} also runs the client's own
+     * media driver, which saves a thread hand-over per call. That thread must never be interrupted,
+     * and a pause of 5 s drops its connections. Ignored if an external driver is used.
      */
     public InvokeClientContext runsDriver(final boolean runs) {
         this.runsDriver = runs;
@@ -170,25 +163,20 @@ public final class InvokeClientContext implements Cloneable {
     }
 
     /**
-     * @param allowed calls of a function that is called often may run under bookings, without an
-     *     entry of the log for each; unset: as {@link #BOOKINGS} says, else as the settings.
+     * Sets whether frequent calls may run under bookings, which saves a Raft log entry per call.
+     * The default comes from {@link #BOOKINGS}, or else from the settings.
      */
     public InvokeClientContext bookings(final boolean allowed) {
         this.bookings = allowed;
         return this;
     }
 
-    /**
-     * @return whether calls may run under bookings.
-     */
+    /** Whether calls may run under bookings. */
     public boolean bookings() {
         return bookings == null ? bookingsOfProcess() : bookings;
     }
 
-    /**
-     * @param callListener told of the end of each call, on the thread that calls {@link
-     *     InvokeClient#doWork}.
-     */
+    /** Sets the listener for outcomes, which runs inside {@link InvokeClient#doWork}. */
     public InvokeClientContext listener(final CallListener callListener) {
         this.listener = callListener;
         return this;
@@ -198,9 +186,7 @@ public final class InvokeClientContext implements Cloneable {
         return listener;
     }
 
-    /**
-     * @param source of nonces and of the seed of the jitter; unset: a secure one.
-     */
+    /** Sets the source of nonces and of the jitter's seed. The default is a SecureRandom. */
     public InvokeClientContext entropy(final LongSupplier source) {
         this.entropy = source;
         return this;
@@ -210,10 +196,7 @@ public final class InvokeClientContext implements Cloneable {
         return entropy;
     }
 
-    /**
-     * @param handler told of transport errors and of what a listener threw; unset: they are only
-     *     counted.
-     */
+    /** Sets the handler for transport and listener errors. By default they are only counted. */
     public InvokeClientContext errorHandler(final ErrorHandler handler) {
         this.errorHandler = handler;
         return this;
@@ -223,9 +206,7 @@ public final class InvokeClientContext implements Cloneable {
         return errorHandler;
     }
 
-    /**
-     * @param supplier for nodes with an authenticator of their own; unset: a caller's.
-     */
+    /** Sets credentials for nodes with a custom authenticator. The default logs in as a caller. */
     public InvokeClientContext credentialsSupplier(final CredentialsSupplier supplier) {
         this.credentialsSupplier = supplier;
         return this;
@@ -235,18 +216,15 @@ public final class InvokeClientContext implements Cloneable {
         return credentialsSupplier;
     }
 
-    /**
-     * @param file with the key of this client; unset: it is looked for as {@link KeyFinder#find}
-     *     says.
-     */
+    /** Sets the file with this client's key. By default {@link KeyFinder#find} searches for it. */
     public InvokeClientContext keyFile(final Path file) {
         this.keyFile = file;
         return this;
     }
 
     /**
-     * @param most workers connected at a time, 1 to 1024; beyond it the least recently used idle
-     *     one is closed.
+     * Sets the maximum number of connected workers, 1 to 1024. Beyond it, the least recently used
+     * idle connection is closed.
      */
     public InvokeClientContext maxWorkerConnections(final int most) {
         this.maxWorkerConnections = most;
@@ -257,9 +235,7 @@ public final class InvokeClientContext implements Cloneable {
         return maxWorkerConnections;
     }
 
-    /**
-     * @param idleNs a worker's streams are closed after this silence.
-     */
+    /** Sets how long a connection to a worker may be idle before it is closed. */
     public InvokeClientContext workerIdleCloseNs(final long idleNs) {
         this.workerIdleCloseNs = idleNs;
         return this;
@@ -270,9 +246,8 @@ public final class InvokeClientContext implements Cloneable {
     }
 
     /**
-     * @param limitNs with a question unanswered and no word of the balancer for this long, and up
-     *     to a quarter more by chance, another session is sought beside the current one. Well above
-     *     the time that a change of leaders takes.
+     * Sets how long a request may go without any message from the leader (plus up to a quarter of
+     * jitter) before the client opens a second session. Keep it well above the fail-over time.
      */
     public InvokeClientContext silenceLimitNs(final long limitNs) {
         this.silenceLimitNs = limitNs;

@@ -6,20 +6,20 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * What a caller of {@link BerthClient} allows.
+ * The options of a call made with {@link BerthClient}.
  *
- * @param deadlineNs the call ends within this.
- * @param beginWithinNs the run must have begun within this; 0: as the deadline.
- * @param mayWait may wait for a sandbox.
- * @param safeToRepeat may run more than once: repeated by itself when a worker is lost.
- * @param priority class 0 (first) to 2.
- * @param zone preferred zone, 0 to 63, {@link InvokeRequest#ANY_ZONE}: any. A sandbox elsewhere
- *     serves where the zone has none.
- * @param intendedStartNs on {@link System#nanoTime}: when the call was meant to start; {@link
- *     InvokeRequest#NOT_SCHEDULED}: now. Latencies count from it, so a late sender hides nothing.
- * @param mayBook may run under a booking, where the client has {@link
- *     InvokeClientContext#bookings}.
- * @param attributes travel with the call to its sandbox.
+ * @param deadlineNs the time within which the call must finish.
+ * @param beginWithinNs the time within which the run must start; 0 means the deadline.
+ * @param mayWait whether the call may wait for a sandbox.
+ * @param safeToRepeat whether the call is idempotent, and so is retried if a worker is lost.
+ * @param priority from 0 (highest) to 2.
+ * @param zone the preferred zone, 0 to 63, or {@link InvokeRequest#ANY_ZONE}. If that zone has no
+ *     sandbox, one in another zone serves the call.
+ * @param intendedStartNs when the call was meant to start, on {@link System#nanoTime}, or {@link
+ *     InvokeRequest#NOT_SCHEDULED} for now. Latencies count from it, to include the sender's delay.
+ * @param mayBook whether the call may run under a booking, if {@link InvokeClientContext#bookings}
+ *     enables them.
+ * @param attributes are passed to the sandbox with the call.
  */
 public record InvokeOptions(
         long deadlineNs,
@@ -31,7 +31,7 @@ public record InvokeOptions(
         long intendedStartNs,
         boolean mayBook,
         CallAttributes attributes) {
-    /** As with all values; may run under a booking, and has no attributes. */
+    /** Creates options that allow bookings and have no attributes. */
     public InvokeOptions(
             final long deadlineNs,
             final long beginWithinNs,
@@ -52,7 +52,7 @@ public record InvokeOptions(
                 CallAttributes.NONE);
     }
 
-    /** 30 s, may wait, not safe to repeat, middle priority, any zone. */
+    /** Returns the defaults: a 30 s deadline, may wait, not idempotent, priority 1, any zone. */
     public static InvokeOptions defaults() {
         return new InvokeOptions(
                 30_000_000_000L,
@@ -64,7 +64,7 @@ public record InvokeOptions(
                 InvokeRequest.NOT_SCHEDULED);
     }
 
-    /** The same with another deadline. */
+    /** Returns a copy with a different deadline. */
     public InvokeOptions withDeadline(final Duration deadline) {
         return new InvokeOptions(
                 deadline.toNanos(),
@@ -78,7 +78,7 @@ public record InvokeOptions(
                 attributes);
     }
 
-    /** The same with another limit of when the run must have begun. */
+    /** Returns a copy with a different time within which the run must start. */
     public InvokeOptions withBeginWithin(final Duration limit) {
         return new InvokeOptions(
                 deadlineNs,
@@ -92,7 +92,7 @@ public record InvokeOptions(
                 attributes);
     }
 
-    /** The same, waiting for a sandbox or not. */
+    /** Returns a copy that may or may not wait for a sandbox. */
     public InvokeOptions withMayWait(final boolean allowed) {
         return new InvokeOptions(
                 deadlineNs,
@@ -106,7 +106,7 @@ public record InvokeOptions(
                 attributes);
     }
 
-    /** The same, safe to run more than once or not. */
+    /** Returns a copy that marks the call as idempotent or not. */
     public InvokeOptions withSafeToRepeat(final boolean safe) {
         return new InvokeOptions(
                 deadlineNs,
@@ -120,7 +120,7 @@ public record InvokeOptions(
                 attributes);
     }
 
-    /** The same with another priority class. */
+    /** Returns a copy with a different priority. */
     public InvokeOptions withPriority(final int priorityClass) {
         return new InvokeOptions(
                 deadlineNs,
@@ -134,7 +134,7 @@ public record InvokeOptions(
                 attributes);
     }
 
-    /** The same with a preferred zone. */
+    /** Returns a copy with a preferred zone. */
     public InvokeOptions withZone(final int preferredZone) {
         return new InvokeOptions(
                 deadlineNs,
@@ -148,7 +148,7 @@ public record InvokeOptions(
                 attributes);
     }
 
-    /** The same with the time at which the call was meant to start. */
+    /** Returns a copy with the time at which the call was meant to start. */
     public InvokeOptions withIntendedStartNs(final long timeNs) {
         return new InvokeOptions(
                 deadlineNs,
@@ -162,7 +162,7 @@ public record InvokeOptions(
                 attributes);
     }
 
-    /** The same, under a booking or always by way of the balancer. */
+    /** Returns a copy that may use a booking, or must always be placed by the cluster. */
     public InvokeOptions withMayBook(final boolean allowed) {
         return new InvokeOptions(
                 deadlineNs,
@@ -176,7 +176,7 @@ public record InvokeOptions(
                 attributes);
     }
 
-    /** The same with these attributes. */
+    /** Returns a copy with these attributes. */
     public InvokeOptions withAttributes(final CallAttributes sent) {
         return new InvokeOptions(
                 deadlineNs,

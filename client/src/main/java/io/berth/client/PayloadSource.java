@@ -8,41 +8,36 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
- * What a caller attaches to a call of {@link InvokeClient}: its payload. The same object comes back
- * with the end of the call; until then the bytes must stay as they are, because they may be sent
- * more than once.
+ * The payload of a call made with {@link InvokeClient}. The same object is returned with the
+ * outcome. Its bytes must not change until then, because they may be sent more than once.
  */
 public interface PayloadSource {
     DirectBuffer payloadBuffer();
 
     int payloadOffset();
 
-    /**
-     * @return bytes, 0 to {@link PayloadLimits#WHOLE}; the same as in the request.
-     */
+    /** Returns the length in bytes, 0 to {@link PayloadLimits#WHOLE}. */
     int payloadLength();
 
     /**
-     * How many bytes from its start are there already; it only grows. A payload above 64 KiB leaves
-     * as it comes, a shorter one must be whole. Asked in each turn of the client.
+     * Returns how many leading bytes are available so far; it must never shrink. A payload above 64
+     * KiB is sent as it grows, and a shorter one must be complete. Polled in every duty cycle.
      */
     default int payloadAvailable() {
         return payloadLength();
     }
 
-    /** These bytes, not copied. */
+    /** Wraps the array without copying it. */
     static PayloadSource of(final byte[] bytes) {
         return new ArrayPayload(bytes, bytes.length);
     }
 
-    /**
-     * Reads the stream to its end, or to one byte above the limit, for which the call is refused.
-     */
+    /** Reads the stream to its end, or to one byte over the limit so that the call is rejected. */
     static PayloadSource of(final InputStream in) throws IOException {
         return of(in.readNBytes(PayloadLimits.WHOLE + 1));
     }
 
-    /** Reads the file as a stream. */
+    /** Reads the file, with the same limit as for a stream. */
     static PayloadSource of(final Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return of(in);

@@ -1,13 +1,13 @@
 package io.berth.client;
 
 /**
- * The policy in force.
+ * The cluster's current policy.
  *
- * @param settings what {@link AdminClient#setPolicy} sets.
- * @param evacuatedZones bit z: zone z is evacuated.
- * @param storage null: the cell is below feature level 2.
- * @param lease null: the same.
- * @param maxPayloadLength bytes; null: the same.
+ * @param settings the settings of {@link AdminClient#setPolicy}.
+ * @param evacuatedZones a bit set in which bit z means that zone z is evacuated.
+ * @param storage null below feature level 2.
+ * @param lease null below feature level 2.
+ * @param maxPayloadLength the payload limit in bytes; null below feature level 2.
  */
 public record PolicyInfo(
         PolicySettings settings,
@@ -16,22 +16,19 @@ public record PolicyInfo(
         Lease lease,
         Integer maxPayloadLength) {
     /**
-     * How long a worker that hears no leader goes on beginning runs.
+     * How long a worker keeps starting runs after it loses contact with the leader.
      *
-     * @param leaseNs what {@link AdminClient#setLease} sets.
-     * @param shortestNs what the cell began with; workers that take no bookings always have this.
+     * @param leaseNs the value set by {@link AdminClient#setLease}.
+     * @param shortestNs the initial lease, which workers without bookings always use.
      */
     public record Lease(long leaseNs, long shortestNs) {}
 
-    /** One of a cell below feature level 2. */
+    /** Creates the policy of a cluster below feature level 2. */
     public PolicyInfo(final PolicySettings settings, final long evacuatedZones) {
         this(settings, evacuatedZones, null, null, null);
     }
 
-    /**
-     * @param zone 0 to 63.
-     * @return whether nothing new is placed there.
-     */
+    /** Whether the zone (0 to 63) is evacuated, so that no new calls are placed there. */
     public boolean isEvacuated(final int zone) {
         return (evacuatedZones >>> zone & 1) == 1;
     }

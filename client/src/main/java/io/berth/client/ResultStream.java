@@ -8,12 +8,12 @@ import java.util.Objects;
 import org.agrona.DirectBuffer;
 
 /**
- * The result of a call as the function writes it. Read it as an {@link InputStream}, or without a
- * blocked thread by {@link #onReady} and {@link #poll}. What is not read holds the function back;
- * at most 256 KiB wait here. Any thread.
+ * A result that is streamed as the function writes it. Read it as an {@link InputStream}, or
+ * without blocking through {@link #onReady} and {@link #poll}. At most 256 KiB are buffered, after
+ * which a slow reader holds the function back. All methods are thread-safe.
  *
- * <p>A stream is never silently short: unless the function returned and all its bytes came, {@link
- * #read} throws after the last byte, and {@link #result} says why.
+ * <p>A stream is never silently truncated: unless the function returned and all its bytes arrived,
+ * {@link #read} throws after the last byte, and {@link #result} gives the reason.
  */
 public final class ResultStream extends InputStream {
     private static final byte[] EMPTY = new byte[0];
@@ -29,16 +29,14 @@ public final class ResultStream extends InputStream {
     private volatile int version;
     private volatile Runnable listener = () -> {};
 
-    /**
-     * @param hasRoom wakes the client, which may have been waiting for the reader.
-     */
+    /** {@code hasRoom} wakes the client, which may be waiting for the reader to catch up. */
     ResultStream(final InvocationFuture result, final Runnable hasRoom) {
         this.result = result;
         this.hasRoom = hasRoom;
         result.whenComplete((ended, cancelled) -> signal());
     }
 
-    /** Of a call that has ended, and whose bytes were kept. */
+    /** Returns a stream that replays the stored bytes of a finished call. */
     public static ResultStream of(final byte[] written, final InvocationResult end) {
         final ResultStream stream = new ResultStream(InvocationFuture.of(end), () -> {});
         stream.begin(end.attributes().contentType(), end.version());
@@ -48,33 +46,35 @@ public final class ResultStream extends InputStream {
     }
 
     /**
-     * How the call ended. It completes when the last byte has arrived here, so read first. Its
-     * payload is empty, or the text of a function error, which may follow a part of the stream.
+     * Returns the outcome. It completes only after the last byte has arrived, so read first. Its
+     * payload is empty, or the text of a function error, which may occur mid-stream.
      */
     public InvocationFuture result() {
         return result;
     }
 
-    /** As the function has named it, empty: it has not. Known with the first byte, or the end. */
+    /**
+     * Returns the type that the function set, or empty. Known from the first byte or the outcome.
+     */
     public String contentType() {
         return contentType;
     }
 
-    /** The published version that runs, 0: $LATEST. Known with the first byte. */
+    /** Returns the published version that runs, or 0 for $LATEST. Known from the first byte. */
     public int version() {
         return version;
     }
 
     /**
-     * @param ready runs once now, then on the client's thread whenever bytes or the end have come.
-     *     Must be short.
+     * Runs {@code ready} once now, and then on the client's thread whenever bytes or the outcome
+     * arrive. It must be short.
      */
     public void onReady(final Runnable ready) {
         listener = ready;
         ready.run();
     }
 
-    /** Takes all bytes that are here; an empty array if there are none. Never blocks. */
+    /** Removes and returns all buffered bytes, possibly none. Never blocks. */
     public byte[] poll() {
         synchronized (lock) {
             final byte[] part = start == end ? EMPTY : new byte[end - start];
@@ -83,7 +83,7 @@ public final class ResultStream extends InputStream {
         }
     }
 
-    /** Whether the call has ended, in whichever way, and every byte was taken. */
+    /** Whether the call has finished, successfully or not, and every byte has been read. */
     public boolean isEnded() {
         return result.isDone() && available() == 0;
     }
@@ -125,7 +125,7 @@ public final class ResultStream extends InputStream {
         throw new IOException(failure.getMessage(), failure);
     }
 
-    /** Drops what is not read, and cancels the call unless it has ended. */
+    /** Discards unread bytes, and cancels the call unless it has finished. */
     @Override
     public void close() {
         result.requestCancel();

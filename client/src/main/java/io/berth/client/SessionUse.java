@@ -3,18 +3,18 @@ package io.berth.client;
 import java.util.List;
 
 /**
- * Who holds the sessions of a cell.
+ * The usage of a cluster's sessions.
  *
- * @param open sessions that there are.
- * @param mostForCallers a caller gets none while so many are open.
- * @param most workers and operators get none while so many are open.
- * @param hosts those with most sessions, at most 12.
+ * @param open the number of open sessions.
+ * @param mostForCallers the number of open sessions at which callers are refused.
+ * @param most the number of open sessions at which workers and operators are refused.
+ * @param hosts the hosts with the most sessions, at most 12.
  */
 public record SessionUse(int open, int mostForCallers, int most, List<Host> hosts) {
     /**
-     * Sessions of one host.
+     * The sessions of one host.
      *
-     * @param unknown that have not said anything yet to this leader.
+     * @param unknown sessions that have not yet sent anything to the current leader.
      */
     public record Host(String host, int callers, int workers, int operators, int unknown) {}
 }

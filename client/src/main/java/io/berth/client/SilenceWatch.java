@@ -1,22 +1,20 @@
 package io.berth.client;
 
 /**
- * Tells when questions to the balancer have gone without a word for too long: the session may have
- * been closed without our hearing of it. Silence while nothing was asked means nothing. One thread.
+ * Detects that requests have gone unanswered for too long, which may mean that the session was
+ * closed unnoticed. Silence counts only while a response is expected. Not thread-safe.
  */
 final class SilenceWatch {
     private final long limitNs;
     private long askedNs;
     private boolean waiting;
 
-    /**
-     * @param limitNs longest silence after a question.
-     */
+    /** {@code limitNs} is the longest tolerated silence after a request. */
     SilenceWatch(final long limitNs) {
         this.limitNs = limitNs;
     }
 
-    /** Something was sent that the balancer answers; the first of several counts. */
+    /** Records a request that needs a response. The oldest unanswered one starts the timer. */
     void asked(final long nowNs) {
         if (!waiting) {
             waiting = true;
@@ -24,7 +22,7 @@ final class SilenceWatch {
         }
     }
 
-    /** The balancer said anything, or there is nobody to be waited for. */
+    /** Stops the timer, because a message arrived or the session is gone. */
     void heard() {
         waiting = false;
     }

@@ -3,15 +3,15 @@ package io.berth.client;
 /**
  * A tenant with its limits and counts.
  *
- * @param concurrencyLimit most invocations in flight.
- * @param weight share of freed capacity against other tenants, 1 to 10,000.
- * @param maxQueued bound of what waits over all its functions.
- * @param inFlight slots held.
- * @param queued waiting.
- * @param reserved sum of what its functions reserve.
- * @param unreservedInFlight slots held by functions that reserve nothing.
+ * @param concurrencyLimit the maximum number of invocations in flight.
+ * @param weight its share of freed capacity relative to other tenants, 1 to 10,000.
+ * @param maxQueued the maximum number of queued calls across all its functions.
+ * @param inFlight the concurrency slots in use.
+ * @param queued the number of queued calls.
+ * @param reserved the total reserved concurrency of its functions.
+ * @param unreservedInFlight the slots used by functions without reserved concurrency.
  * @param quotas none below feature level 3.
- * @param usedMemoryMb memory of all its sandboxes; 0 below feature level 3.
+ * @param usedMemoryMb the memory of all its sandboxes; 0 below feature level 3.
  */
 public record TenantInfo(
         String name,

@@ -7,7 +7,7 @@ package io.berth.client;
  * @param codeMb the most code that the nodes store for it.
  */
 public record TenantQuotas(long memoryMb, long codeMb) {
-    /** What a new tenant has. */
+    /** No quotas, which is the default for a new tenant. */
     public static final TenantQuotas NONE = new TenantQuotas(0, 0);
 
     /**

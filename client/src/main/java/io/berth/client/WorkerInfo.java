@@ -5,11 +5,11 @@ import io.berth.schemas.protocol.WorkerState;
 /**
  * A worker with its counts. Ages and durations are cluster time, in nanoseconds.
  *
- * @param labels that it carries, separated by commas; empty: none.
- * @param startFailures failed starts in a row.
- * @param suspect avoided, as starts failed there.
- * @param drained by an operator, by name or by zone.
- * @param drainRemainingNs until the deadline of its drain, -1: none.
+ * @param labels its comma-separated labels; may be empty.
+ * @param startFailures the number of consecutive failed sandbox starts.
+ * @param suspect whether placement avoids it because starts failed there.
+ * @param drained whether an operator has drained it, by name or by zone.
+ * @param drainRemainingNs the time until its drain deadline, or -1 if there is none.
  * @param cpu its load; null below feature level 3, and for a worker that reports none.
  */
 public record WorkerInfo(

@@ -32,7 +32,7 @@ final class RequestSlot {
             final boolean hasPlacement = isOpen && before != SENT && before != WAITING;
             return switch (this) {
                 case FREE -> true;
-                // A new request, a retry, or the balancer does not know the request.
+                // A new request, a retry, or the cluster does not know the request.
                 case SENT -> before != CANCELLING;
                 case WAITING -> before == SENT;
                 // A newer placement can arrive at any time.
