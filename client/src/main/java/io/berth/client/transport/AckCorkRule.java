@@ -6,7 +6,7 @@ import io.berth.transport.CorkRule;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
-/** That a result has arrived only frees memory: its worker hears it with the next payload. */
+/** Delays result acknowledgements, which only free memory, so that they share a later datagram. */
 final class AckCorkRule implements CorkRule {
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 

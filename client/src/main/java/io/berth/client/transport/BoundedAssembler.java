@@ -8,9 +8,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 
 /**
- * Puts fragments together to messages of at most {@link PayloadChannels#MAX_MESSAGE_LENGTH} bytes,
- * whatever the other side goes on to send: a longer message is dropped at once, with what was kept
- * of it, and so are its further fragments. Not thread safe.
+ * Reassembles fragments into messages of at most {@link PayloadChannels#MAX_MESSAGE_LENGTH} bytes,
+ * so that a peer cannot exhaust memory. A longer message is dropped as soon as it exceeds the
+ * limit, and so are its remaining fragments. Not thread-safe.
  */
 public final class BoundedAssembler implements FragmentHandler {
     private static final int NO_PART = 0;
@@ -20,10 +20,7 @@ public final class BoundedAssembler implements FragmentHandler {
     private final Runnable onTooLong;
     private final Int2IntHashMap partLengths = new Int2IntHashMap(NO_PART);
 
-    /**
-     * @param handler is given whole messages.
-     * @param onTooLong told once of each message that was given up in the middle.
-     */
+    /** {@code handler} gets complete messages; {@code onTooLong} runs once per dropped message. */
     public BoundedAssembler(final FragmentHandler handler, final Runnable onTooLong) {
         assembler = new FragmentAssembler(handler);
         this.onTooLong = onTooLong;
@@ -40,21 +37,19 @@ public final class BoundedAssembler implements FragmentHandler {
         }
     }
 
-    /** Forgets what a session has not completed. */
+    /** Discards the session's incomplete message. */
     public void freeSession(final int sessionId) {
         partLengths.remove(sessionId);
         assembler.freeSessionBuffer(sessionId);
     }
 
-    /** Forgets all that is not complete. */
+    /** Discards all incomplete messages. */
     public void clear() {
         partLengths.clear();
         assembler.clear();
     }
 
-    /**
-     * @return sessions of which something is kept that is not complete.
-     */
+    /** Returns the number of sessions that have an incomplete message. */
     public int parts() {
         return partLengths.size();
     }
@@ -69,7 +64,7 @@ public final class BoundedAssembler implements FragmentHandler {
             return false;
         }
         if (!begins && before == NO_PART) {
-            return false; // its beginning was never seen
+            return false; // the message's first fragment never arrived
         }
         if (before + length > PayloadChannels.MAX_MESSAGE_LENGTH) {
             partLengths.put(sessionId, TOO_LONG);

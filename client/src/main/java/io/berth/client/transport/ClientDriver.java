@@ -23,19 +23,19 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * The Aeron client of a peer, with a media driver of its own unless it is to share one. The driver
- * has one thread, or is run by the thread that polls; the conductor of the Aeron client is run by
- * whoever polls, or by a thread of its own for a peer that pauses.
+ * The Aeron client of a Berth client or worker, with an embedded media driver unless it shares an
+ * external one. The embedded driver runs on one dedicated thread or on the polling thread. The
+ * Aeron client's conductor runs on the polling thread, or on its own if that thread may pause.
  *
- * <p>The thread of an own driver waits on its sockets, and that of the peer for the driver's: each
- * wakes the other, unless so much comes that both look by themselves ({@link PacedWaiter}). A
- * driver that is shared wakes nobody, and is looked at every 0.1 ms.
+ * <p>A dedicated driver thread blocks on its sockets, and it and the polling thread wake each
+ * other, except under heavy traffic, when both poll ({@link PacedWaiter}). An external driver wakes
+ * nobody, so it is polled every 0.1 ms.
  */
 public final class ClientDriver implements AutoCloseable {
-    /** Of a session: three terms each way. */
+    /** The shared memory that one cluster session needs: three terms in each direction. */
     private static final long SESSION_LENGTH = 6 * (128 << 10);
 
-    /** That a client has open at a time: its session's, and those to and from workers. */
+    /** The maximum number of open streams, for the cluster session and all workers together. */
     private static final int STREAMS = 1_000;
 
     private static final int MAX_LAST_TURNS = 64;
@@ -63,21 +63,22 @@ public final class ClientDriver implements AutoCloseable {
         this.ownsAeron = ownsAeron;
     }
 
-    /** An Aeron client of somebody else, who closes it. */
+    /** Wraps an Aeron client that its owner will close. */
     public static ClientDriver sharing(final Aeron aeron) {
         return new ClientDriver(new ParkingWaiter(), null, null, aeron, false);
     }
 
     /**
-     * @param runningDriver directory of a media driver that runs; null: one is started in a new
-     *     directory, deleted at the end.
-     * @param ingressEndpoints that will be connected to; names in it may block who resolves them,
-     *     so the driver started for them has a thread for that.
-     * @param ownConductor whether the Aeron client has a thread of its own; without one, a peer
-     *     that does not poll for 10 s loses a driver that is not its own.
-     * @param errorHandler told of what goes wrong in driver and client, on their threads.
-     * @throws io.berth.transport.DriverStartException with one line where there is too little
-     *     shared memory.
+     * Connects to a running media driver, or launches an embedded one.
+     *
+     * @param runningDriver the directory of a running driver, or null to launch one in a temporary
+     *     directory.
+     * @param ingressEndpoints if these contain host names, the driver gets a thread to resolve
+     *     them.
+     * @param ownConductor whether the Aeron client has its own thread. Without one, not polling for
+     *     10 s loses the connection to an external driver.
+     * @param errorHandler receives the errors of the driver and the client, on their threads.
+     * @throws io.berth.transport.DriverStartException if there is too little shared memory.
      */
     public static ClientDriver launch(
             final String runningDriver,
@@ -129,12 +130,8 @@ public final class ClientDriver implements AutoCloseable {
     }
 
     /**
-     * Has a driver of its own that the polling thread runs: nothing has to be handed over between
-     * two threads. That thread must never be interrupted, which closes the sockets, and never pause
-     * for long.
-     *
-     * @param ingressEndpoints that will be connected to.
-     * @param errorHandler told of what goes wrong in driver and client.
+     * Launches an embedded driver that the polling thread runs, which avoids hand-overs between
+     * threads. That thread must never pause for long, nor be interrupted, which closes the sockets.
      */
     public static ClientDriver launchOnOneThread(
             final String ingressEndpoints, final ErrorHandler errorHandler) {
@@ -173,8 +170,8 @@ public final class ClientDriver implements AutoCloseable {
         return Aeron.connect(
                 context.useConductorAgentInvoker(!ownConductor)
                         .idleStrategy(new SleepingMillisIdleStrategy(10))
-                        // Who waits for the driver would sleep for a millisecond at a time: for
-                        // each stream of a session that follows a leader.
+                        // The default would sleep for a millisecond at a time, once for each stream
+                        // that a session reopens after a leader change.
                         .awaitingIdleStrategy(awaiting)
                         .errorHandler(errorHandler)
                         .subscriberErrorHandler(errorHandler));
@@ -185,10 +182,8 @@ public final class ClientDriver implements AutoCloseable {
     }
 
     /**
-     * How the thread that polls waits: until the driver has done something, or {@link #wake} is
-     * called.
-     *
-     * @param longestNs of the next wait.
+     * Returns the polling thread's idle strategy, which waits until the driver has done something,
+     * {@link #wake} is called, or the time that {@code longestNs} supplies has passed.
      */
     public IdleStrategy newPeersStrategy(final LongSupplier longestNs) {
         if (invoker != null) {
@@ -210,16 +205,12 @@ public final class ClientDriver implements AutoCloseable {
         return new DutyCycle(invoker == null ? null : sockets, this::wake);
     }
 
-    /**
-     * Runs the driver where that is for the polling thread to do.
-     *
-     * @return what it found to do.
-     */
+    /** Runs the driver if the polling thread is responsible for it. Returns the work count. */
     public int runDriver() {
         return invoker == null ? 0 : invoker.invoke();
     }
 
-    /** Wakes the thread that polls; from any thread. */
+    /** Wakes the polling thread. Any thread may call this. */
     public void wake() {
         if (invoker == null) {
             peer.wake();
@@ -234,9 +225,8 @@ public final class ClientDriver implements AutoCloseable {
     }
 
     /**
-     * Has the driver look at once at what is asked of it, or is to be sent.
-     *
-     * @return what it has done on this thread: it may have received something, too.
+     * Makes the driver process pending commands and sends immediately. Returns the work done on
+     * this thread, which may include receiving.
      */
     public int wakeDriver() {
         if (invoker == null && sockets != null) {
@@ -255,7 +245,7 @@ public final class ClientDriver implements AutoCloseable {
         CloseHelper.quietCloseAll(ownsAeron ? aeron : null, directory, sockets);
     }
 
-    /** No other thread does. */
+    /** Flushes pending messages before closing, because no other thread runs the driver. */
     private void sendWhatWasSaid() {
         for (int i = 0; i < MAX_LAST_TURNS && invoker.invoke() > 0; i++) {
             Thread.onSpinWait();
@@ -263,10 +253,8 @@ public final class ClientDriver implements AutoCloseable {
     }
 
     /**
-     * What a driver of clients is made of, with room for many of them: one thread, short terms.
-     *
-     * @param ingressEndpoints that will be connected to.
-     * @param errorHandler told of what goes wrong, on the driver's thread.
+     * Returns the settings of a client's media driver: one thread, and short terms so that many
+     * clients fit. {@code errorHandler} runs on the driver's thread.
      */
     public static MediaDriver.Context driverContext(
             final String ingressEndpoints, final ErrorHandler errorHandler) {

@@ -21,26 +21,25 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One peer's session with the balancer: connects without blocking, keeps the session alive, follows
- * leaders, and seeks a new session when one is gone, until it is closed. What arrives is checked
- * for its structure; what is not sound is counted and dropped. Single threaded: every method is
- * called by the thread that polls.
+ * The cluster session of a client or worker. It connects without blocking, sends keep-alives,
+ * follows leader changes and reconnects until it is closed. Malformed messages are counted and
+ * dropped. It is single-threaded: only the polling thread may call its methods.
  */
 public final class ClusterLink implements MessageOffer, AutoCloseable {
     private static final long FIRST_RETRY_NS = 50_000_000L;
     private static final long LONGEST_RETRY_NS = 1_000_000_000L;
     private static final long LONGEST_SEEK_RETRY_NS = 4_000_000_000L;
 
-    /** The longest that this host's driver may take to open the streams of a session. */
+    /** How long the local media driver may take to open the streams of a session. */
     private static final long OPEN_LIMIT_NS = 20_000_000_000L;
 
-    /** So many attempts in a row are cut short where the context asks for it. */
+    /** The number of consecutive attempts that use the context's shorter timeout. */
     private static final int HASTY_ATTEMPTS = 4;
 
-    /** What the cluster says to a session beyond its limit. */
+    /** The error text with which Aeron Cluster refuses a session at its limit. */
     private static final String SESSION_LIMIT = "concurrent session limit";
 
-    /** Nodes let go of a stream from which they have heard nothing for this long. */
+    /** Nodes drop a stream that has been silent for this long. */
     private static final long STOOD_STILL_NS = 2_000_000_000L;
 
     private final ClusterLinkContext ctx;
@@ -73,15 +72,13 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     private final DirectBuffer version = version();
     private boolean hasSaidVersion;
 
-    /** Hears nothing where the owner has credentials of another kind. */
+    /** The login state; an unused dummy if the owner supplies other credentials. */
     private final Login login;
 
     private DirectBuffer resumption;
     private boolean owesResumption;
 
-    /**
-     * @param context is concluded here.
-     */
+    /** Creates an unconnected link and concludes the context. */
     public ClusterLink(final ClusterLinkContext context, final ClusterLinkHandler handler) {
         this.ctx = context.conclude();
         this.endpoints = ctx.ingressEndpoints();
@@ -92,12 +89,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         this.isDriverOfThisThread = ctx.aeron().context().driverAgentInvoker() != null;
     }
 
-    /**
-     * Connects, receives, keeps alive.
-     *
-     * @param timeNs on a monotonic clock.
-     * @return a measure of work done.
-     */
+    /** Connects, receives and sends keep-alives, on a monotonic clock. Returns the work count. */
     public int poll(final long timeNs) {
         final boolean stoodStill = isPolled && timeNs - nowNs >= STOOD_STILL_NS + ctx.pausesNs();
         isPolled = true;
@@ -107,8 +99,8 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
             return work;
         }
         if (stoodStill && isDriverOfThisThread) {
-            // The leader may no longer hear what is sent on the session, which would then wait for
-            // a new leader that never comes: a worker would lose its grace over that.
+            // After a stall the leader may have dropped this stream. The session would then wait
+            // for a new leader that never comes, and a worker would outlast its grace period.
             seek(nowNs);
         }
         if (cluster != null) {
@@ -124,8 +116,8 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     }
 
     /**
-     * @param buffer holds a message with the header of the protocol schema.
-     * @return whether the transport took it; it may be lost all the same while leaders change.
+     * Offers a message that starts with the protocol schema's header. Returns whether the transport
+     * accepted it; it may still be lost during a leader change.
      */
     @Override
     public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
@@ -140,13 +132,15 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         return false;
     }
 
-    /** Each leader is told first what this peer reads; a released one counts it and goes on. */
+    /** Sends this peer's schema version first to each leader. Older leaders count and ignore it. */
     private boolean sayVersion() {
         hasSaidVersion = resume() && cluster.offer(version, 0, version.capacity()) > 0;
         return hasSaidVersion;
     }
 
-    /** Until it has the ticket, a new leader drops all of a session with a key, keep-alives too. */
+    /**
+     * Sends the session ticket. Until then, a new leader drops all its messages, keep-alives too.
+     */
     private boolean resume() {
         owesResumption = owesResumption && cluster.offer(resumption, 0, resumption.capacity()) <= 0;
         return !owesResumption;
@@ -165,25 +159,21 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     }
 
     /**
-     * @return whether there is a session. During a change of leaders there is, though nothing may
-     *     get through.
+     * Whether there is a session. It survives a leader change, though messages may be lost then.
      */
     public boolean isConnected() {
         return cluster != null;
     }
 
     /**
-     * @return whether there is a session and no other one is sought: nothing is to be done here
-     *     before something arrives, or a keep-alive is due.
+     * Whether there is a session and no other is being opened, so that polling can wait for the
+     * next message or keep-alive.
      */
     public boolean isSettled() {
         return cluster != null && connecting == null && !seeking;
     }
 
-    /**
-     * Gives up the current session and seeks a new one: for a peer that hears no answers on it any
-     * more.
-     */
+    /** Closes the current session and opens a new one, for a peer that gets no more responses. */
     public void reconnect(final long timeNs) {
         nowNs = timeNs;
         if (cluster != null) {
@@ -192,10 +182,9 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     }
 
     /**
-     * Seeks another session beside the current one, for a peer that hears no answers on it: its
-     * leader may be cut off or stopped, or have closed it without a word. Whichever works first
-     * stays: with {@link #heard} the current one, with a connection the new one. Asked again, it
-     * does nothing.
+     * Opens a second session, for a peer that gets no responses: its leader may be partitioned or
+     * paused, or may have closed the session unnoticed. The session that works first is kept: the
+     * current one on {@link #heard}, the new one when it connects. Repeated calls have no effect.
      */
     public void seek(final long timeNs) {
         if (cluster != null && !seeking) {
@@ -225,7 +214,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         }
     }
 
-    /** The current session works: no other one is sought. */
+    /** The current session works, so any attempt to open another is abandoned. */
     public void heard() {
         if (seeking) {
             seeking = false;
@@ -236,42 +225,32 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         }
     }
 
-    /**
-     * @return messages dropped because their structure was not sound.
-     */
+    /** Returns the number of malformed messages that were dropped. */
     public long malformed() {
         return malformed;
     }
 
-    /**
-     * @return sessions opened so far.
-     */
+    /** Returns the number of sessions opened so far. */
     public long sessions() {
         return sessions;
     }
 
-    /**
-     * @return attempts to connect that failed so far.
-     */
+    /** Returns the number of failed connection attempts. */
     public long failedAttempts() {
         return failedAttempts;
     }
 
-    /**
-     * @return what the last failed attempt to connect said, empty: none failed.
-     */
+    /** Returns the error of the last failed connection attempt, or an empty string. */
     public String lastFailure() {
         return lastFailure;
     }
 
-    /**
-     * @return whether the last attempt to connect failed because the cell has no session left.
-     */
+    /** Whether the last connection attempt failed because the cluster is at its session limit. */
     public boolean sessionsTaken() {
         return sessionsTaken;
     }
 
-    /** Closes the session without another word to the owner. */
+    /** Closes the session without notifying the handler. */
     @Override
     public void close() {
         closed = true;
@@ -288,7 +267,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
                     && !cluster.isClosed()
                     && resume()
                     && nowNs - lastSentNs > ctx.keepAliveIntervalNs()) {
-                // Tried once an interval: while leaders change there is nobody to hear it.
+                // Try only once per interval: during an election nobody receives it.
                 lastSentNs = nowNs;
                 cluster.sendKeepAlive();
                 work++;
@@ -306,7 +285,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     private int pollConnect() {
         final int step = connecting.step();
         if (connecting.state().compareTo(State.AWAIT_PUBLICATION_CONNECTED) < 0) {
-            // This host's own driver is still opening the streams; it may have many to open.
+            // Do not start the timeout while the local driver is still opening the streams.
             connectingSinceNs = nowNs;
         }
         final AeronCluster connected;
@@ -330,7 +309,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         connecting = null;
         final Publication ingress = connected.ingressPublication();
         if (ingress.isClosed()) {
-            // It was taken for the address of another node, which the list had under this id.
+            // Aeron closed it, because the list had another node's address under this id.
             endpoints =
                     IngressEndpoints.identified(
                             endpoints,
@@ -345,8 +324,8 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
             disconnect();
         }
         cluster = connected;
-        // From now on it limits only how long a new leader that was heard of may take to hear this
-        // peer: with hundreds of sessions some are late, and a session is kept where it can be.
+        // This timeout now applies only to reaching a new leader. With hundreds of sessions some
+        // are slow, so allow more time rather than lose the session.
         cluster.context().messageTimeoutNs(ctx.newLeaderTimeoutNs());
         unansweredAttempts = 0;
         sessionsTaken = false;
@@ -361,9 +340,9 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     }
 
     /**
-     * A few short attempts first; an overloaded leader is given its time after those. Counted from
-     * when the streams are open: were it counted from before, many peers of one driver would give
-     * up what it has just opened, and have it do all of that again.
+     * Returns the timeout of a connection attempt: short at first, then longer for an overloaded
+     * leader. It starts once the streams are open, or else the many peers of one driver would keep
+     * abandoning streams that it has only just opened.
      */
     private long attemptLimitNs() {
         return unansweredAttempts < HASTY_ATTEMPTS
@@ -380,8 +359,8 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
                             new AeronCluster.Context()
                                     .aeron(ctx.aeron())
                                     .ownsAeronClient(false)
-                                    // It waits for a new leader's publication: a driver without
-                                    // a thread of its own must go on meanwhile.
+                                    // Aeron blocks for a new leader's publication, and a driver
+                                    // without its own thread must keep running meanwhile.
                                     .agentInvoker(ctx.aeron().context().driverAgentInvoker())
                                     .ingressEndpoints(endpointsOfThisAttempt())
                                     .ingressChannel("aeron:udp?term-length=" + ctx.termLength())
@@ -402,9 +381,8 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     }
 
     /**
-     * An attempt asks one node of those that hear it, always in the same order, and waits for that
-     * one's answer alone. A node cut off from the others hears and does not answer: the next
-     * attempt is made to others.
+     * Varies the nodes of each attempt. Aeron always picks the same reachable node and waits only
+     * for it, and a node that is partitioned from the others is reachable but never responds.
      */
     private String endpointsOfThisAttempt() {
         return IngressEndpoints.ofTurn(endpoints, unansweredAttempts);
@@ -421,7 +399,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         CloseHelper.quietClose(connecting);
         connecting = null;
         retryAtNs = nowNs + around(retryDelayNs);
-        // Who has a session and only doubts it does not add to what may be an overload.
+        // A peer that still has a session retries slowly, so as not to add to an overload.
         retryDelayNs =
                 cluster == null || isDoubted
                         ? Math.min(2 * retryDelayNs, LONGEST_RETRY_NS)
@@ -446,7 +424,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         handler.onDisconnected(nowNs);
     }
 
-    /** Give or take a quarter: all peers of a leader lose it at the same instant. */
+    /** Adds up to a quarter of jitter either way, because all peers lose a leader together. */
     private long around(final long durationNs) {
         jitterState += SplitMix.STEP;
         return durationNs

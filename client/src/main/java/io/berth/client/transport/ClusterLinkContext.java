@@ -20,7 +20,7 @@ public final class ClusterLinkContext {
     private long pausesNs;
     private int termLength = 128 * 1024;
 
-    /** Validates, and derives what was not set. */
+    /** Validates the settings and fills in defaults. */
     public ClusterLinkContext conclude() {
         if (aeron == null) {
             throw new IllegalArgumentException("aeron must be set");
@@ -32,10 +32,7 @@ public final class ClusterLinkContext {
         return this;
     }
 
-    /**
-     * @param client connected to a media driver; its conductor is run by the link where it has an
-     *     invoker.
-     */
+    /** Sets the connected Aeron client. If its conductor uses an invoker, the link runs it. */
     public ClusterLinkContext aeron(final Aeron client) {
         this.aeron = client;
         return this;
@@ -45,9 +42,7 @@ public final class ClusterLinkContext {
         return aeron;
     }
 
-    /**
-     * @param endpoints {@code 0=host:port,1=host:port,…}, one for each node.
-     */
+    /** Sets the nodes' ingress endpoints: {@code 0=host:port,1=host:port,…}. */
     public ClusterLinkContext ingressEndpoints(final String endpoints) {
         this.ingressEndpoints = endpoints;
         return this;
@@ -58,8 +53,8 @@ public final class ClusterLinkContext {
     }
 
     /**
-     * @param address IP literal of this host that the nodes can reach; unset: the one used towards
-     *     the first node.
+     * Sets the IP literal at which the nodes can reach this host. The default is the local address
+     * of the route to the first node.
      */
     public ClusterLinkContext egressAddress(final String address) {
         this.egressAddress = address;
@@ -79,9 +74,7 @@ public final class ClusterLinkContext {
         return credentialsSupplier;
     }
 
-    /**
-     * @param handler told of failed attempts to connect and of what a listener threw.
-     */
+    /** Sets the handler for failed connection attempts and for exceptions from listeners. */
     public ClusterLinkContext errorHandler(final ErrorHandler handler) {
         this.errorHandler = handler;
         return this;
@@ -91,9 +84,7 @@ public final class ClusterLinkContext {
         return errorHandler;
     }
 
-    /**
-     * @param timeoutNs limit of one attempt to connect, and of connecting to a new leader.
-     */
+    /** Sets the timeout of one connection attempt. */
     public ClusterLinkContext messageTimeoutNs(final long timeoutNs) {
         this.messageTimeoutNs = timeoutNs;
         return this;
@@ -104,8 +95,8 @@ public final class ClusterLinkContext {
     }
 
     /**
-     * @param timeoutNs the first attempts to connect in a row last no longer than this: for a peer
-     *     that has a grace to be back in. Unset: they last {@link #messageTimeoutNs()}.
+     * Sets a shorter timeout for the first few consecutive attempts, for a peer that must reconnect
+     * within a grace period. The default is {@link #messageTimeoutNs()}.
      */
     public ClusterLinkContext hastyAttemptNs(final long timeoutNs) {
         this.hastyAttemptNs = timeoutNs;
@@ -116,10 +107,7 @@ public final class ClusterLinkContext {
         return hastyAttemptNs;
     }
 
-    /**
-     * @param timeoutNs how long a lost leader's successor is awaited before the session is given
-     *     up.
-     */
+    /** Sets how long to wait for a new leader before the session is abandoned. */
     public ClusterLinkContext newLeaderTimeoutNs(final long timeoutNs) {
         this.newLeaderTimeoutNs = timeoutNs;
         return this;
@@ -130,8 +118,8 @@ public final class ClusterLinkContext {
     }
 
     /**
-     * @param pauseNs for benchmarks: this process and the nodes may stand still together for so
-     *     long, and the session is no worse for it.
+     * For benchmarks: sets how long this process and the nodes may be paused together without the
+     * session being treated as stalled.
      */
     public ClusterLinkContext pausesNs(final long pauseNs) {
         this.pausesNs = pauseNs;
@@ -142,10 +130,7 @@ public final class ClusterLinkContext {
         return pausesNs;
     }
 
-    /**
-     * @param intervalNs a keep-alive is sent after this much silence; well below a third of the
-     *     session time-out.
-     */
+    /** Sets the idle time before a keep-alive; well below a third of the session timeout. */
     public ClusterLinkContext keepAliveIntervalNs(final long intervalNs) {
         this.keepAliveIntervalNs = intervalNs;
         return this;
@@ -155,9 +140,7 @@ public final class ClusterLinkContext {
         return keepAliveIntervalNs;
     }
 
-    /**
-     * @param length bytes of a term of ingress and egress, a power of two from 64 KiB.
-     */
+    /** Sets the ingress and egress term length in bytes: a power of two, at least 64 KiB. */
     public ClusterLinkContext termLength(final int length) {
         this.termLength = length;
         return this;

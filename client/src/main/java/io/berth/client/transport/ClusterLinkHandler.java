@@ -2,36 +2,31 @@ package io.berth.client.transport;
 
 import org.agrona.DirectBuffer;
 
-/** What a {@link ClusterLink} tells its owner, on the owner's thread. */
+/** Receives the events of a {@link ClusterLink}, on the polling thread. */
 public interface ClusterLinkHandler {
-    /** A cluster session is open; nothing was said on it yet. */
+    /** A cluster session has opened, and no message has been sent on it yet. */
     void onConnected(long nowNs, long clusterSessionId, long leadershipTermId);
 
-    /** The session is gone; another one is being sought. */
+    /** The session was lost, and the link is reconnecting. */
     void onDisconnected(long nowNs);
 
-    /**
-     * There is no session, and the cell takes no further one: it has as many as it may. Told at
-     * each attempt; others follow by themselves.
-     */
+    /** A connection attempt failed at the cluster's session limit. The link keeps retrying. */
     default void onSessionLimit(final long nowNs) {}
 
     /**
-     * There is no session for this key, or without one. Told at each attempt; others follow by
-     * themselves.
-     *
-     * @param advice one line that says what to do.
+     * The cluster refused this key, or the lack of one. The link keeps retrying, and reports each
+     * refusal. {@code advice} is a one-line remedy.
      */
     default void onRefused(final long nowNs, final String advice) {}
 
-    /** The session goes on with another leader. */
+    /** The session continues with a new leader. */
     void onNewLeader(long nowNs, long leadershipTermId);
 
     /**
-     * A message of the balancer whose structure is sound.
+     * Delivers a well-formed message from the cluster.
      *
-     * @param offset of the message header of the protocol schema.
-     * @param length header included.
+     * @param offset the position of the protocol schema's message header.
+     * @param length the message's length, including that header.
      */
     void onMessage(long nowNs, int templateId, DirectBuffer buffer, int offset, int length);
 }

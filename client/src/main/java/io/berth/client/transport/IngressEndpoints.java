@@ -9,17 +9,17 @@ import java.net.UnknownHostException;
 import java.util.StringJoiner;
 
 /**
- * The addresses at which the nodes hear their clients. People list them, {@code host:port,…}; the
- * cluster's own client wants to know which node is behind each, {@code 0=host:port,…}.
+ * Parses the addresses at which the nodes accept clients. Users write {@code host:port,…}, while
+ * Aeron Cluster's client needs each node's id: {@code 0=host:port,…}.
  */
 public final class IngressEndpoints {
     private IngressEndpoints() {}
 
     /**
-     * The list with a node's id before each address. Who has none is taken for the node of that
-     * place; {@link #identified} mends the guess.
+     * Returns the list with a node id before each address. A missing id is guessed from the
+     * position in the list, and {@link #identified} corrects a wrong guess later.
      *
-     * @throws IllegalArgumentException with one line that says what is wrong.
+     * @throws IllegalArgumentException if the list is malformed.
      */
     public static String parse(final String endpoints) {
         if (endpoints == null || endpoints.isBlank()) {
@@ -50,7 +50,7 @@ public final class IngressEndpoints {
         return parsed.toString();
     }
 
-    /** Whether no name server is asked for any of them. */
+    /** Whether all hosts are IP literals, so that no DNS lookup is needed. */
     public static boolean areLiterals(final String endpoints) {
         for (final String endpoint : parse(endpoints).split(",")) {
             if (!AddressText.isLiteral(host(endpoint))) {
@@ -60,10 +60,7 @@ public final class IngressEndpoints {
         return true;
     }
 
-    /**
-     * The list after a node was reached and told its id: it gets that id, and another that had it
-     * gets the one that this node had.
-     */
+    /** Corrects the list once a node has reported its id, by swapping the two guessed ids. */
     static String identified(final String endpoints, final String address, final int id) {
         final String[] all = endpoints.split(",");
         String former = null;
@@ -88,10 +85,8 @@ public final class IngressEndpoints {
     }
 
     /**
-     * Which nodes are asked where those of the turns before have not answered: all, then all but
-     * one, another each turn, then one alone, another each turn, then all again.
-     *
-     * @param turn 0 or more.
+     * Returns the nodes to try in attempt {@code turn}, counted from 0: first all, then all but
+     * one, then only one, with a different node each time, and then all again.
      */
     static String ofTurn(final String endpoints, final int turn) {
         final String[] all = endpoints.split(",", -1);
@@ -99,7 +94,7 @@ public final class IngressEndpoints {
         if (place < 0 || all.length == 1) {
             return endpoints;
         }
-        // The last first: of those that hear it, the transport asks that one.
+        // Start with the last node, because Aeron picks the last reachable one.
         final int chosen = all.length - 1 - place % all.length;
         if (place >= all.length) {
             return all[chosen];
@@ -113,10 +108,7 @@ public final class IngressEndpoints {
         return others.toString();
     }
 
-    /**
-     * @return IP literal of this host towards the first endpoint that can be reached from it, as
-     *     far as this host knows; nothing is sent to them to find it.
-     */
+    /** Returns the local IP literal of the route to the first routable endpoint. Sends nothing. */
     public static String localAddressTowards(final String endpoints) {
         final StringJoiner failures = new StringJoiner("; ");
         for (final String endpoint : endpoints.split(",")) {
@@ -136,7 +128,7 @@ public final class IngressEndpoints {
         throw new IllegalArgumentException("no node can be reached: " + failures);
     }
 
-    /** Of one endpoint, without the brackets of IPv6. */
+    /** Returns an endpoint's host, without the brackets of an IPv6 literal. */
     private static String host(final String endpoint) {
         return endpoint.substring(endpoint.indexOf('=') + 1, endpoint.lastIndexOf(':'))
                 .replace("[", "")

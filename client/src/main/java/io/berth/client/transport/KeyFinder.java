@@ -9,23 +9,22 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where commands and programs have their key from. Safe from any thread. */
+/** Finds the key with which commands and programs log in. Thread-safe. */
 public final class KeyFinder {
     private static volatile Path preferred;
 
     private KeyFinder() {}
 
-    /** Has this process use that file before any other; null: none. */
+    /** Makes this process use the given key file before any other; null removes the preference. */
     public static void prefer(final Path file) {
         preferred = file;
     }
 
     /**
-     * The key for a cell: the preferred one, that of {@code -Dberth.key}, of {@code BERTH_KEY}, of
-     * this user's local cluster at that address, or of {@link #usersFile}.
+     * Returns the first key found, or null: the preferred file, {@code -Dberth.key}, {@code
+     * BERTH_KEY}, this user's local cluster at that address, then {@link #usersFile}.
      *
-     * @return null where there is none.
-     * @throws IllegalArgumentException with one line where its file can't be used.
+     * @throws IllegalArgumentException if the key file cannot be used.
      */
     public static Identity find(final String ingress) {
         Path file = preferred;
@@ -48,8 +47,8 @@ public final class KeyFinder {
     }
 
     /**
-     * Where a local cluster has links to its operator's key while it runs, one for each address on
-     * loopback: a program knows the addresses, not the directory.
+     * Returns the links that a running local cluster keeps to its operator's key, one per loopback
+     * address. They exist because a program knows the addresses but not the cluster's directory.
      */
     public static List<Path> localLinks(final String ingress) {
         final Path shared = Path.of("/dev/shm");
@@ -69,7 +68,7 @@ public final class KeyFinder {
     static Path firstOwnKey(final List<Path> links) {
         for (final Path link : links) {
             try {
-                // Anybody can make a link there, to a key of their own or to somebody else's.
+                // Check both owners: any user can create a link there, to any key.
                 if (Files.isReadable(link)
                         && isThisUser(Files.getOwner(link, LinkOption.NOFOLLOW_LINKS))
                         && isThisUser(Files.getOwner(link))) {
@@ -89,7 +88,7 @@ public final class KeyFinder {
                 || Files.exists(process) && owner.equals(Files.getOwner(process));
     }
 
-    /** As a shell would have read it, which an environment file does not. */
+    /** Strips quotes and expands {@code ~/} like a shell, which environment files do not do. */
     private static Path path(final String text) {
         if (text == null || text.isBlank()) {
             return null;

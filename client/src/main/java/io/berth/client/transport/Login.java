@@ -13,8 +13,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Shows the nodes who a peer is, and hears why they give it no session. For one {@link
- * ClusterLink}, on its thread.
+ * Authenticates a peer to the nodes, and records why they refuse a session. Each {@link
+ * ClusterLink} has its own, used only on the link's thread.
  */
 public final class Login implements CredentialsSupplier {
     private final boolean isCaller;
@@ -26,10 +26,12 @@ public final class Login implements CredentialsSupplier {
     private boolean isOperator;
 
     /**
-     * @param isCaller whether the peer only wants to call functions.
-     * @param key gives null where there is none. Asked for each session, so that a file can be
-     *     replaced under a running process.
-     * @throws IllegalArgumentException with one line where the key can't be read now.
+     * Creates a login.
+     *
+     * @param isCaller whether the peer only invokes functions.
+     * @param key supplies the key, or null. It is called for each session, so that a key file can
+     *     be replaced while the process runs.
+     * @throws IllegalArgumentException if the key cannot be read now.
      */
     public Login(final boolean isCaller, final Supplier<Identity> key) {
         this.isCaller = isCaller;
@@ -51,7 +53,7 @@ public final class Login implements CredentialsSupplier {
         try {
             identity = key.get();
         } catch (final IllegalArgumentException ignored) {
-            // Its file is being replaced: the key of before is tried.
+            // The key file is being replaced, so try the previous key.
         }
         return isOperator && identity == null
                 ? SessionCredentials.operator()
@@ -71,7 +73,7 @@ public final class Login implements CredentialsSupplier {
         return SessionCredentials.response(identity, challenge, ticket);
     }
 
-    /** The pair of the last request for a session; null: none. */
+    /** Returns the key pair of the last session request, or null. */
     public Identity identity() {
         return identity;
     }
@@ -85,18 +87,20 @@ public final class Login implements CredentialsSupplier {
         hasSigned = false;
     }
 
-    /** Whether the last attempt met a cell without a session for callers. */
+    /** Whether the last attempt failed because the cluster had no session left for callers. */
     boolean isTurnedAway() {
         return SessionCredentials.isTaken(challenge);
     }
 
-    /** Why the last attempt was refused for its key, and what to do; empty: it was not. */
+    /** Returns why the last attempt's key was refused, with the remedy, or an empty string. */
     String refusal() {
         final Refusal refusal = SessionCredentials.refusalOf(challenge);
         return refusal == null ? "" : refusal.advice(publicKey());
     }
 
-    /** What a new leader wants to hear first on the session that was just opened; null: nothing. */
+    /**
+     * Returns the message that resumes this session with a new leader, or null if none is needed.
+     */
     DirectBuffer resumption() {
         if (!hasSigned) {
             return null;

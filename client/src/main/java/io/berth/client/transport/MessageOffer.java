@@ -2,13 +2,9 @@ package io.berth.client.transport;
 
 import org.agrona.DirectBuffer;
 
-/** Where an encoded message to the balancer goes. */
+/** Sends encoded messages to the cluster. */
 @FunctionalInterface
 public interface MessageOffer {
-    /**
-     * Offers one message.
-     *
-     * @return false if it is certain that it did not leave.
-     */
+    /** Offers one message. Returns false only if it was certainly not sent. */
     boolean offer(DirectBuffer buffer, int offset, int length);
 }

@@ -4,9 +4,9 @@ import io.aeron.Image;
 import io.berth.wire.PayloadLimits;
 
 /**
- * Channels of the payload stream, as both sides use them ("Payload stream" in
- * docs/protocol/client.md). A worker's endpoint is an IP literal and a port for payloads; its
- * answers go over a response channel whose control port is the next one.
+ * The Aeron channels between clients and workers ("Payload stream" in docs/protocol/client.md). A
+ * worker's endpoint is an IP literal and a port for payloads. Its responses use a response channel
+ * whose control port is the next higher one.
  */
 public final class PayloadChannels {
     /** Run and ResultAck, client to worker. */
@@ -22,15 +22,15 @@ public final class PayloadChannels {
     public static final int TERM_LENGTH = 1024 * 1024;
 
     /**
-     * The initial term id of a stream whose sender reads schema version 2. So each side knows that
-     * of the other before the first message, and one of version 1, whose ids are random, meets
-     * nothing new.
+     * The initial term id of a stream whose sender supports schema version 2. It tells each side
+     * the other's version before the first message, and is invisible to version 1, whose ids are
+     * random.
      */
     private static final int VERSION_2_TERM_ID = 0x42525402;
 
     private PayloadChannels() {}
 
-    /** The schema version that the sender of the stream reads. */
+    /** Returns the schema version that the stream's sender supports. */
     public static int versionOf(final Image image) {
         return image.initialTermId() == VERSION_2_TERM_ID ? 2 : 1;
     }
@@ -45,16 +45,12 @@ public final class PayloadChannels {
                 + "|term-offset=0";
     }
 
-    /**
-     * @return what a worker subscribes to, on {@link StreamPair#toWorker}.
-     */
+    /** Returns the channel that a worker subscribes to, on {@link StreamPair#toWorker}. */
     public static String runSubscription(final String endpoint) {
         return "aeron:udp?endpoint=" + endpoint;
     }
 
-    /**
-     * @return what a client publishes to, on {@link StreamPair#toWorker}.
-     */
+    /** Returns the channel that a client publishes to, on {@link StreamPair#toWorker}. */
     public static String runPublication(
             final StreamPair pair,
             final String endpoint,
@@ -66,17 +62,12 @@ public final class PayloadChannels {
                 + answerSubscriptionRegistrationId;
     }
 
-    /**
-     * @return what a client subscribes to, on {@link StreamPair#toClient}, before it publishes.
-     */
+    /** Returns the channel of {@link StreamPair#toClient}; a client subscribes before it sends. */
     public static String answerSubscription(final String endpoint) {
         return "aeron:udp?control-mode=response|control=" + answerControl(endpoint);
     }
 
-    /**
-     * @return what a worker publishes answers to, on {@link StreamPair#toClient}, for the client
-     *     behind a Run image.
-     */
+    /** Returns the channel on which a worker responds to the client behind a Run image. */
     public static String answerPublication(
             final StreamPair pair, final String endpoint, final long runImageCorrelationId) {
         return "aeron:udp?control-mode=response|control="
@@ -86,9 +77,7 @@ public final class PayloadChannels {
                 + runImageCorrelationId;
     }
 
-    /**
-     * @return control address of the answers of a worker: the port after that of its endpoint.
-     */
+    /** Returns the control address of a worker's responses: its endpoint's port plus one. */
     public static String answerControl(final String endpoint) {
         final int colon = endpoint.lastIndexOf(':');
         return endpoint.substring(0, colon + 1)

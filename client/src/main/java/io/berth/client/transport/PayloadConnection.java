@@ -7,10 +7,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.berth.client.protocol.TransferOutput;
 import org.agrona.DirectBuffer;
 
-/**
- * The client's pair of streams with one worker: payloads go out, answers come back over a response
- * channel.
- */
+/** A client's pair of streams with one worker: one for payloads and one for responses. */
 final class PayloadConnection {
     private static final long ANSWER_WAIT_NS = 250_000_000L;
     private static final long ANSWER_LIMIT_NS = 3_000_000_000L;
@@ -52,9 +49,8 @@ final class PayloadConnection {
     }
 
     /**
-     * The worker process that is meant. Another one than before on the same endpoint can't be
-     * reached by the streams of its predecessor: the driver ties answers to the process that was
-     * met first.
+     * Selects the worker process, and reconnects if a new one has taken over the endpoint: the
+     * media driver ties a response channel to the first process that it reached.
      */
     void meet(final long nowNs, final long workerIncarnation) {
         if (workerIncarnation == 0
@@ -70,9 +66,7 @@ final class PayloadConnection {
         incarnation = workerIncarnation;
     }
 
-    /**
-     * @return whether the transport took it whole.
-     */
+    /** Returns whether the transport accepted the message. */
     boolean offer(final long nowNs, final DirectBuffer buffer, final int length) {
         return isOpen(nowNs) && publication.offer(buffer, 0, length) > 0;
     }
@@ -87,13 +81,13 @@ final class PayloadConnection {
                 : PayloadChannels.versionOf(subscription.imageAtIndex(0));
     }
 
-    /** Opens what is not open, notices a worker that went away, receives. */
+    /** Opens the streams if necessary, receives, and detects a worker that has gone away. */
     int poll(final long nowNs) {
         try {
             return publication == null ? open(nowNs) : receive(nowNs);
         } catch (final RuntimeException ignored) {
-            // The driver refused the channel, or its client is closing; the protocol sends again
-            // when it is open.
+            // The driver refused the channel, or the Aeron client is closing. The protocol resends
+            // once the channel is open.
             close();
             retryAtNs = nowNs + RETRY_NS;
             return 0;
@@ -117,11 +111,11 @@ final class PayloadConnection {
         subscriptionId = Aeron.NULL_VALUE;
         wasConnected = false;
         wasAnswered = false;
-        assembler.clear(); // what the pair before did not complete never will be
+        assembler.clear(); // incomplete messages of the closed streams can never be completed
     }
 
     private boolean isOpen(final long nowNs) {
-        // A worker can only answer when its stream has reached us; it is given a moment for that.
+        // Wait briefly for the response stream, because the worker cannot respond without it.
         return publication != null
                 && publication.isConnected()
                 && wasConnected
@@ -165,7 +159,7 @@ final class PayloadConnection {
         }
         wasAnswered |= answered;
         if (isBroken(nowNs, connected, answered)) {
-            // Who comes back on this endpoint is another process: it is met with a new pair.
+            // A worker that returns on this endpoint is a new process and needs new streams.
             retryAtNs = nowNs - openedNs > CONNECT_LIMIT_NS ? nowNs : nowNs + RETRY_NS;
             close();
         }

@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Object2ObjectHashMap;
 
 /**
- * The client's streams to workers, one pair for each endpoint, bounded (rule 41): beyond the bound
- * the one that was not used for the longest time makes room, once it is idle. Single threaded.
+ * A bounded pool of a client's connections to workers, one per endpoint (rule 41). When it is full,
+ * the least recently used connection is closed if it is idle. Single-threaded.
  */
 public final class PayloadConnections implements AutoCloseable {
     private static final long IDLE_BEFORE_EVICTION_NS = 2_000_000_000L;
@@ -25,9 +25,11 @@ public final class PayloadConnections implements AutoCloseable {
     private long tooLong;
 
     /**
-     * @param handler told of each whole message of a worker.
-     * @param most pairs open at a time.
-     * @param idleCloseNs a pair is closed after this time without a message of either side.
+     * Creates an empty pool.
+     *
+     * @param handler receives each complete message from a worker.
+     * @param most the maximum number of open connections.
+     * @param idleCloseNs a connection is closed after this long without a message either way.
      */
     public PayloadConnections(
             final Aeron aeron,
@@ -43,10 +45,8 @@ public final class PayloadConnections implements AutoCloseable {
     }
 
     /**
-     * Opens the pair where there is none yet.
-     *
-     * @param incarnation of the worker that is meant, 0: whoever is there.
-     * @return whether the transport took the message.
+     * Sends a message, connecting first if necessary, and returns whether the transport accepted
+     * it. {@code incarnation} selects the worker process; 0 means any.
      */
     public boolean offer(
             final long nowNs,
@@ -58,13 +58,13 @@ public final class PayloadConnections implements AutoCloseable {
         return connection != null && connection.offer(nowNs, buffer, length);
     }
 
-    /** Whether an offer to its worker would be taken now. Opens the pair as that does. */
+    /** Whether the placement's worker would accept an offer now. Connects if necessary. */
     public boolean hasRoom(final long nowNs, final Placement placement) {
         final PayloadConnection connection = use(nowNs, placement.endpoint, placement.incarnation);
         return connection != null && connection.hasRoom(nowNs);
     }
 
-    /** See {@link TransferOutput#versionOf}. Opens the pair as an offer does. */
+    /** See {@link TransferOutput#versionOf}. Connects if necessary. */
     public int versionOf(final long nowNs, final Placement placement) {
         final PayloadConnection connection = use(nowNs, placement.endpoint, placement.incarnation);
         return connection == null ? TransferOutput.NOT_CONNECTED : connection.version();
@@ -82,9 +82,7 @@ public final class PayloadConnections implements AutoCloseable {
         return connection;
     }
 
-    /**
-     * @return a measure of work done.
-     */
+    /** Polls all connections, closes idle ones, and returns the work count. */
     public int poll(final long nowNs) {
         int work = 0;
         for (int i = count - 1; i >= 0; i--) {
@@ -100,16 +98,12 @@ public final class PayloadConnections implements AutoCloseable {
         return work;
     }
 
-    /**
-     * @return pairs open or opening.
-     */
+    /** Returns the number of connections that are open or opening. */
     public int count() {
         return count;
     }
 
-    /**
-     * @return messages given up in the middle, as no message is that long.
-     */
+    /** Returns the number of messages dropped for exceeding the maximum length. */
     public long tooLong() {
         return tooLong;
     }

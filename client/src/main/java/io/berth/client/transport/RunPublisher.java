@@ -13,18 +13,12 @@ import io.berth.wire.Downgrade;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/**
- * Encodes what a client says to workers: a placement with its payload, and that a result has
- * arrived.
- */
+/** Encodes a client's messages to workers: runs with their payloads, and acknowledgements. */
 public final class RunPublisher {
-    /** The way to workers. */
+    /** Sends encoded messages to workers. */
     @FunctionalInterface
     public interface WorkerOffer {
-        /**
-         * @param incarnation of the worker that is meant, 0: whoever is there.
-         * @return whether the transport took the message.
-         */
+        /** Returns whether the transport accepted the message. {@code incarnation} 0 means any. */
         boolean offer(
                 long nowNs, String endpoint, long incarnation, DirectBuffer buffer, int length);
     }
@@ -55,7 +49,7 @@ public final class RunPublisher {
     }
 
     /**
-     * Sends the placement with the attributes of the request, and its payload unless that is large.
+     * Sends the placement with the request's attributes, and with its payload unless it is large.
      */
     public boolean openRun(
             final long nowNs,
@@ -107,7 +101,7 @@ public final class RunPublisher {
                 .checksum(length == 0 ? 0 : crc.compute(payload, offset, length))
                 .requestSlot(placement.requestSlot)
                 .sandboxSlot(placement.sandboxSlot);
-        // A worker answers in the version of the Run, so this asks for its load with the result.
+        // A worker responds in the Run's version, so this makes it report its load with the result.
         Downgrade.setVersion(buffer, placement.workerVersion);
         if (length == 0) {
             run.putBody(buffer, 0, 0);

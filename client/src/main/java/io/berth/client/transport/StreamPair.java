@@ -7,13 +7,13 @@ public enum StreamPair {
             PayloadChannels.RUN_STREAM_ID,
             PayloadChannels.ANSWER_STREAM_ID,
             PayloadChannels.TERM_LENGTH),
-    /** Chunks and credits. Half a term is under way at most, of all transfers together. */
+    /** Chunks and credits. All transfers together have at most half a term in flight. */
     BULK(13, 14, 256 * 1024);
 
     /** Stream id from client to worker. */
     public final int toWorker;
 
-    /** Stream id of the way back. */
+    /** Stream id from worker to client. */
     public final int toClient;
 
     final int termLength;
