@@ -10,24 +10,23 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Asks whether any attempt at a request has begun, and bars the attempts before this one.
+ * A query that asks workers whether any attempt of a retried request has started. It also fences
+ * off earlier attempts: a worker that has seen the query refuses to run them.
  *
- * @param request see {@link #requestOf}.
- * @param attempt that looks, from 1.
- * @param reachMs how long ago another attempt may have ended.
- * @param workerId who is asked.
- * @param roster that the asker has, see {@link #rosterOf}.
+ * @param request the request's hash, see {@link #requestOf}.
+ * @param attempt the number of the querying attempt, starting at 1.
+ * @param reachMs how far back an earlier attempt may have finished.
+ * @param workerId the worker that is queried.
+ * @param roster the sender's version of the worker list, see {@link #rosterOf}.
  */
 public record AttemptQuery(long request, int attempt, long reachMs, long workerId, long roster) {
-    /** At the control services of nodes and workers. */
+    /** The path of the query on the control services of nodes and workers. */
     public static final String PATH = "/attempts";
 
     private static final int BYTES = 4 * Long.BYTES + Integer.BYTES;
     private static final int CELL_EPOCH_SHIFT = 48;
 
-    /**
-     * The number of a request. Nodes compute it themselves, so nobody looks into another tenant.
-     */
+    /** Hashes a request's name. Nodes do this themselves, so tenants can't query each other. */
     public static long requestOf(final String tenant, final String name) {
         try {
             final byte[] text = (tenant.length() + ":" + tenant + name).getBytes(UTF_8);
@@ -38,12 +37,12 @@ public record AttemptQuery(long request, int attempt, long reachMs, long workerI
         }
     }
 
-    /** A number for the workers of a cell, which grows with each one that registers. */
+    /** Returns the roster: a version of the worker list that grows with each registration. */
     public static long rosterOf(final long cellEpoch, final long registrationEpoch) {
         return cellEpoch << CELL_EPOCH_SHIFT | registrationEpoch;
     }
 
-    /** The same question for this worker. */
+    /** Returns the same query, addressed to the given worker. */
     public AttemptQuery to(final long worker) {
         return new AttemptQuery(request, attempt, reachMs, worker, roster);
     }
@@ -59,7 +58,7 @@ public record AttemptQuery(long request, int attempt, long reachMs, long workerI
     }
 
     /**
-     * @throws IOException where the bytes are no look.
+     * @throws IOException if the bytes are not a valid query.
      */
     public static AttemptQuery read(final InputStream bytes) throws IOException {
         final DataInputStream in = new DataInputStream(bytes);

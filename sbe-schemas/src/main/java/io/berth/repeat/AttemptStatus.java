@@ -8,39 +8,39 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * What a {@link AttemptQuery} has found, at one worker or at all. After ENDED comes a {@link
- * PastRun}.
+ * The response of one or all workers to an {@link AttemptQuery}. A {@link PastRun} follows if it is
+ * ENDED.
  *
- * @param workerId where the run was found.
- * @param roster the newest that is known.
- * @param memberMs for how long the worker has been in the cell; of all, the longest.
+ * @param workerId the worker on which the run was found.
+ * @param roster the newest known version of the worker list.
+ * @param memberMs how long the worker has been in the cluster; the maximum if merged.
  */
 public record AttemptStatus(Kind kind, long workerId, long roster, long memberMs) {
-    /** Of several answers the last in this order counts. Its place is its code. */
+    /** When responses are merged, the kind declared last wins. The ordinal is the wire code. */
     public enum Kind {
-        /** No attempt has begun, and none before the one that looks ever will. */
+        /** No attempt has started, and attempts before the querying one never will. */
         ABSENT,
-        /** An attempt may have run of which nobody knows any more. */
+        /** An attempt may have run, but its worker is gone or has dropped the record. */
         UNTRACEABLE,
-        /** Somebody has not answered: worth another look. */
+        /** A node or worker did not respond, so the query should be retried. */
         SILENT,
-        /** A later attempt has looked. */
+        /** A later attempt has fenced off this one. */
         BARRED,
         RUNNING,
-        /** An attempt has run, and its result is not kept. */
+        /** An attempt has run, but its result is no longer kept. */
         RESULT_GONE,
         ENDED
     }
 
     public static final AttemptStatus NONE = new AttemptStatus(Kind.SILENT, 0, 0, 0);
 
-    /** Whether an attempt has begun. */
+    /** Whether an attempt has started. */
     public boolean isRun() {
         return kind.compareTo(Kind.RUNNING) >= 0;
     }
 
     /**
-     * @param rest follows it.
+     * @param rest bytes to append, such as an encoded {@link PastRun}.
      */
     public byte[] toBytes(final byte[] rest) {
         return ByteBuffer.allocate(1 + 3 * Long.BYTES + rest.length)
@@ -53,7 +53,7 @@ public record AttemptStatus(Kind kind, long workerId, long roster, long memberMs
     }
 
     /**
-     * @throws IOException where the bytes are no sighting.
+     * @throws IOException if the bytes are not a valid response.
      */
     public static AttemptStatus read(final InputStream bytes) throws IOException {
         final DataInputStream in = new DataInputStream(bytes);
@@ -65,9 +65,9 @@ public record AttemptStatus(Kind kind, long workerId, long roster, long memberMs
     }
 
     /**
-     * Why a worker has held an attempt back: BARRED, or SILENT if it is too new to know.
+     * Decodes why a worker refused to run an attempt: BARRED, or SILENT if it joined too recently.
      *
-     * @return null: this is the end of a real run.
+     * @return null if the attempt was not refused.
      */
     public static AttemptStatus ofHeldBack(final ResultAttributes attributes, final byte[] body) {
         try {

@@ -11,11 +11,11 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * How a run has ended, as a worker keeps it for repeats.
+ * The outcome of a finished run, which a worker keeps to respond to retries.
  *
- * @param version published version that ran, 0: the latest.
- * @param streamed what it wrote before its end, for a caller that read a stream.
- * @param body its result, the rest of its stream, or the text of its error.
+ * @param version the published version that ran, or 0 for $LATEST.
+ * @param streamed the bytes that the run streamed to its caller before it finished.
+ * @param body the result, the rest of the stream, or the error text.
  */
 public record PastRun(
         RunEnd end,
@@ -25,7 +25,7 @@ public record PastRun(
         ResultAttributes attributes,
         byte[] streamed,
         byte[] body) {
-    /** Its bytes are these, then {@link #streamed}, then {@link #body}: a result is copied once. */
+    /** Encodes all but {@link #streamed} and {@link #body}, which follow it without a copy. */
     public byte[] head() {
         final byte[][] texts = {
             attributes.contentType().getBytes(UTF_8),
@@ -43,7 +43,7 @@ public record PastRun(
     }
 
     /**
-     * @throws IOException where the bytes are no run, or only a part of one.
+     * @throws IOException if the bytes are malformed or truncated.
      */
     public static PastRun read(final InputStream bytes) throws IOException {
         final DataInputStream in = new DataInputStream(bytes);

@@ -2,7 +2,9 @@ package io.berth.repeat;
 
 import io.berth.repeat.AttemptStatus.Kind;
 
-/** Makes one answer of what the workers of a roster say to a look. */
+/**
+ * Merges the responses of all workers to an {@link AttemptQuery} into one {@link AttemptStatus}.
+ */
 public final class Search {
     private final long roster;
     private Kind kind;
@@ -10,7 +12,7 @@ public final class Search {
     private long memberMs;
 
     /**
-     * @param isWorkerLost within the reach of the look.
+     * @param isWorkerLost whether a worker was lost in the period that the query covers.
      */
     public Search(final long roster, final boolean isWorkerLost) {
         this.roster = roster;
@@ -18,7 +20,7 @@ public final class Search {
     }
 
     /**
-     * @param said {@link AttemptStatus#NONE} for a worker that has not answered.
+     * @param said a worker's response, or {@link AttemptStatus#NONE} if it did not respond.
      */
     public void add(final AttemptStatus said) {
         if (said.kind().compareTo(kind) > 0) {
@@ -26,12 +28,12 @@ public final class Search {
             workerId = said.workerId();
         }
         if (said.roster() > roster && kind.compareTo(Kind.SILENT) < 0) {
-            kind = Kind.SILENT; // there is a worker that was not asked
+            kind = Kind.SILENT; // a newer worker exists that was not queried
         }
         memberMs = Math.max(memberMs, said.memberMs());
     }
 
-    /** Final once it is a run, or all have been added. */
+    /** The merged result. It is final once a run is found or all responses have been added. */
     public AttemptStatus sighting() {
         return new AttemptStatus(kind, workerId, roster, memberMs);
     }

@@ -1,2 +1,2 @@
-/** What front ends, nodes and workers tell each other of a request that was sent again. */
+/** Messages with which front ends, nodes and workers deduplicate requests that an SDK retries. */
 package io.berth.repeat;

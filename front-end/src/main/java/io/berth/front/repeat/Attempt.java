@@ -13,15 +13,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One attempt, from its arrival to its answer. Its steps follow each other, on any thread. */
+/** Handles one attempt of an SDK request. Its steps run one after another, on any thread. */
 final class Attempt<T> {
-    /** The longest read timeout (60 s) and pause (20 s) that SDKs have by default, and a margin. */
+    /** Longest gap between attempts: SDK read timeout (60 s), backoff (20 s) and a margin. */
     private static final long GAP_MS = 90_000;
 
-    /** A worker that is silent for so long has been declared dead, at the default lease. */
+    /** With the default lease, a worker that is silent for this long has been declared dead. */
     private static final long PATIENCE_MS = 20_000;
 
-    /** After this every node that still answers knows of a new worker. */
+    /** The time within which every responsive node learns of a new worker. */
     private static final long KNOWN_MS = 5_000;
 
     private static final long SHORTEST_PAUSE_MS = 10;
@@ -38,10 +38,10 @@ final class Attempt<T> {
     private final int number;
     private final long arrivedNs;
 
-    /** Each worker of it has the mark of any later attempt that may run. */
+    /** A version of the worker list whose workers all know of any later attempt that may run. */
     private long roster;
 
-    /** No attempt before this one has run, or ever will. */
+    /** True if no earlier attempt has run or ever will. */
     private boolean isClear;
 
     private boolean wasHeldBack;
@@ -69,11 +69,11 @@ final class Attempt<T> {
 
     CompletableFuture<T> start() {
         if (call.attempt() == 0) {
-            // A refusal of its predecessor, which also counted as attempt 1, says nothing about it.
+            // Unnumbered attempts all count as 1: drop an earlier refusal, as this one may run.
             front.refusals.take(request, 2);
         }
         isClear = number == 1 || front.refusals.take(request, number);
-        // Without a number it may be a repeat, so it looks first.
+        // An unnumbered attempt may be a retry, so it queries the workers first.
         if (isClear && roster >= 0 && call.attempt() > 0) {
             send();
         } else {
@@ -154,11 +154,11 @@ final class Attempt<T> {
 
     private void onDoubt(final AttemptStatus sighting) {
         if (isClear && sighting.memberMs() > ageMs()) {
-            sendWith(sighting.roster()); // a later attempt would have left its mark at that worker
+            sendWith(sighting.roster()); // any later attempt is known to that worker
         } else if (isClear && roster < 0) {
-            sendWith(0); // the worker will say since when it is there
+            sendWith(0); // a worker that holds it back reports when it joined
         } else if (isClear && call.attempt() == 0 && !wasHeldBack) {
-            sendWith(roster); // most such requests are first attempts, which must not be refused
+            sendWith(roster); // most unnumbered requests are first attempts: don't refuse them
         } else if (sighting.kind() == Kind.SILENT && ageMs() - heardMs < PATIENCE_MS) {
             look(pauseMs());
         } else if (isClear) {

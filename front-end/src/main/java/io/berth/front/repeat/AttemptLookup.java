@@ -6,23 +6,23 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 
-/** Looks for other attempts at a request. Does not block. */
+/** Queries the cluster for other attempts of a request, without blocking. */
 public interface AttemptLookup {
     /**
-     * @param request its name within the tenant.
-     * @param reachMs how long ago another attempt may have ended.
-     * @param workerId who is known to run it, 0: all are asked.
+     * @param request the request's name, unique within the tenant.
+     * @param reachMs how far back an earlier attempt may have finished.
+     * @param workerId the worker known to run the request, or 0 to query all workers.
      */
     record Question(String tenant, String request, int attempt, long reachMs, long workerId) {}
 
     /**
-     * @param run null unless it has ENDED.
+     * @param run the earlier attempt's result; null unless the sighting is ENDED.
      */
     record Answer(AttemptStatus sighting, PastRun run) {
         public static final Answer NONE = new Answer(AttemptStatus.NONE, null);
 
         /**
-         * @throws IOException where it is not whole.
+         * @throws IOException if the response is truncated.
          */
         public static Answer read(final InputStream in) throws IOException {
             final AttemptStatus sighting = AttemptStatus.read(in);
@@ -33,7 +33,7 @@ public interface AttemptLookup {
     }
 
     /**
-     * @return {@link Answer#NONE} where nobody answers; never fails.
+     * @return a future that never fails; it holds {@link Answer#NONE} if no node responds.
      */
     CompletableFuture<Answer> look(Question question, long afterMs);
 }

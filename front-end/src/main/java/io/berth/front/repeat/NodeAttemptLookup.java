@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Looks by way of a node, and stays with the one that has answered last. */
+/** Sends queries through a node, and switches to another node only when that one fails. */
 public final class NodeAttemptLookup implements AttemptLookup {
     private static final int THREADS = 16;
     private static final int LIMIT_MS = 6_000;
@@ -17,14 +17,13 @@ public final class NodeAttemptLookup implements AttemptLookup {
     private final AnyNode nodes;
     private final TenantPool threads = new TenantPool("berth-front-look", THREADS, MAX_WAITING);
 
-    /** Has threads only while it is used. */
     public NodeAttemptLookup(final AnyNode nodes) {
         this.nodes = nodes;
     }
 
     @Override
     public CompletableFuture<Answer> look(final Question question, final long afterMs) {
-        // A look whose time is over when its turn comes is left out.
+        // A query that times out while it waits for a thread is never sent.
         return CompletableFuture.supplyAsync(
                         () -> ask(question),
                         CompletableFuture.delayedExecutor(

@@ -8,13 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.NanoClock;
 
-/** Lets at most one attempt at a request run. Calls without an SDK's invocation id pass by. */
+/** Runs at most one attempt of each request. Calls without an SDK invocation id pass through. */
 public final class OnceInvoker implements Invoker {
     final AttemptLookup lookout;
     final NanoClock clock;
     final Refusals refusals = new Refusals();
 
-    /** The newest that this front end has heard of; -1: it has not asked yet. */
+    /** The newest version of the worker list that this front end knows; -1 before any query. */
     final AtomicLong roster = new AtomicLong(-1);
 
     private final ResultForm<InvocationResult> whole;
@@ -34,7 +34,7 @@ public final class OnceInvoker implements Invoker {
 
     @Override
     public CompletableFuture<ResultStream> stream(final Invocation call) {
-        // Under a booking of this client it would outlive its only reader.
+        // Under a booking, a streaming run would outlive this front end, its only reader.
         return once(call.withOptions(call.options().withMayBook(false)), streamed);
     }
 

@@ -1,8 +1,8 @@
 package io.berth.front.repeat;
 
 /**
- * The newest requests of which this front end knows that no attempt has run. Most repeats follow a
- * throttled attempt, and they need no look. Any thread.
+ * A thread-safe cache of requests for which no attempt has run. Most retries follow a throttled
+ * attempt, and a hit here saves them the query to all workers.
  */
 final class Refusals {
     private static final int PLACES = 1 << 16;
@@ -10,13 +10,13 @@ final class Refusals {
     private final long[] requests = new long[PLACES];
     private final int[] attempts = new int[PLACES];
 
-    /** No attempt up to this one has run, or ever will. */
+    /** Records that no attempt up to and including this one has run or ever will. */
     synchronized void add(final long request, final int attempt) {
         requests[placeOf(request)] = request;
         attempts[placeOf(request)] = attempt;
     }
 
-    /** Whether that holds of all before this attempt. It is said once. */
+    /** Returns whether all earlier attempts are known not to have run, and consumes the record. */
     synchronized boolean take(final long request, final int attempt) {
         final int place = placeOf(request);
         if (requests[place] != request || attempts[place] != attempt - 1) {

@@ -12,18 +12,18 @@ import io.berth.schemas.protocol.PlacementKind;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** How a caller takes its result. */
+/** The form in which a caller receives a result: buffered or streamed. */
 interface ResultForm<T> {
-    /** Completes when there is an end, or a first byte. */
+    /** Invokes the function. Completes when the call finishes or its first byte is streamed. */
     CompletableFuture<T> send(Invocation call);
 
-    /** Null: the function is still at work. */
+    /** Returns the call's outcome, or null if the function is still running. */
     InvocationResult endOf(T sent);
 
-    /** The result of another attempt. */
+    /** Converts the stored result of another attempt to this form. */
     T replay(PastRun run, long workerId);
 
-    /** All at once. */
+    /** A buffered result. */
     record Whole(Invoker cell) implements ResultForm<InvocationResult> {
         @Override
         public CompletableFuture<InvocationResult> send(final Invocation call) {
@@ -42,7 +42,7 @@ interface ResultForm<T> {
         }
     }
 
-    /** As it comes. */
+    /** A streamed result. */
     record Streamed(Invoker cell) implements ResultForm<ResultStream> {
         @Override
         public CompletableFuture<ResultStream> send(final Invocation call) {

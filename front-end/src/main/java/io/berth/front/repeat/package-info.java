@@ -1,2 +1,2 @@
-/** Runs a request once, however often and wherever its SDK sends it. */
+/** Deduplicates SDK retries, so that a request runs at most once across all front ends. */
 package io.berth.front.repeat;

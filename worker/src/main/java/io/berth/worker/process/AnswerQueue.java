@@ -14,31 +14,31 @@ import java.util.Queue;
 import java.util.function.BiConsumer;
 
 /**
- * The answers that a connection owes, in the order of its requests. A runtime may pipeline them, so
- * that many calls share a write.
+ * The pending responses of one Runtime API connection, in request order. A runtime may pipeline its
+ * requests, so that many calls share one write.
  */
 final class AnswerQueue {
     private final Channel channel;
     private final BiConsumer<ProcessRun, Throwable> onLost;
 
-    /** From the oldest request that waits for an event; each of those is empty. */
+    /** Responses blocked behind a request to {@code /next}, whose own entry is empty. */
     private final Queue<Optional<RuntimeAnswer>> held = new ArrayDeque<>();
 
-    /** The heads and bodies of the next write, and the runs whose events are among them. */
+    /** The headers and bodies for the next write, and the runs whose events they contain. */
     private final List<byte[]> gathered = new ArrayList<>();
 
     private final List<ProcessRun> gatheredRuns = new ArrayList<>();
     private int unsent;
 
     /**
-     * @param onLost hears of each run whose event could not be written.
+     * @param onLost called for each run whose event could not be written.
      */
     AnswerQueue(final Channel channel, final BiConsumer<ProcessRun, Throwable> onLost) {
         this.channel = channel;
         this.onLost = onLost;
     }
 
-    /** With those that the socket has not taken yet. */
+    /** Counts pending responses, including those that the socket has not accepted yet. */
     int size() {
         return held.size() + gathered.size() / 2 + unsent;
     }
@@ -47,7 +47,7 @@ final class AnswerQueue {
         return !held.isEmpty();
     }
 
-    /** Keeps the place of an event. */
+    /** Reserves a position for the response to a request to {@code /next}. */
     void reserve() {
         held.add(Optional.empty());
     }
@@ -60,7 +60,7 @@ final class AnswerQueue {
         }
     }
 
-    /** Takes the oldest place that was kept. */
+    /** Puts an event into the oldest reserved position. */
     void fill(final ProcessRun run, final RuntimeAnswer event) {
         held.remove();
         gatheredRuns.add(run);
@@ -68,7 +68,7 @@ final class AnswerQueue {
         gatherHeld();
     }
 
-    /** Takes the oldest place that was kept, and writes a large payload without gathering it. */
+    /** Puts a large event into the oldest reserved position and writes it without a copy. */
     ChannelFuture fill(final ProcessRun run, final RuntimeAnswer head, final ByteBuf payload) {
         held.remove();
         flush();
@@ -96,7 +96,7 @@ final class AnswerQueue {
         }
     }
 
-    /** Writes the answers that are next in order. */
+    /** Writes the responses that are not blocked. */
     void flush() {
         if (!gathered.isEmpty()) {
             write();

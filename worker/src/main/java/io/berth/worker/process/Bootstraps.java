@@ -16,7 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Writes the files of Berth's that run inside a sandbox: all of one runtime into one directory. */
+/** Writes the files that Berth runs inside a sandbox, into one directory per runtime. */
 final class Bootstraps {
     static final String NODE = "bootstrap.cjs";
     static final String JAVA_MAIN = "com.amazonaws.services.lambda.runtime.api.client.AWSLambda";
@@ -24,7 +24,7 @@ final class Bootstraps {
 
     private static final String PYTHON = "berth_bootstrap.py";
 
-    /** A class of each jar of the official client. */
+    /** One class from each jar of AWS's runtime client, used to locate the jars. */
     private static final List<String> JAVA_CLIENT =
             List.of(
                     JAVA_MAIN,
@@ -37,11 +37,11 @@ final class Bootstraps {
     static void write(
             final FunctionRuntime runtime, final Interpreter interpreter, final Path directory)
             throws IOException {
-        FileTrees.delete(directory); // of another version of Berth, perhaps
+        FileTrees.delete(directory); // it may be from another version of Berth
         switch (runtime) {
             case PYTHON -> {
                 copy(PYTHON, directory.resolve(PYTHON));
-                // A sandbox can't keep what it compiles, which would cost each start milliseconds.
+                // Precompile: a sandbox can't cache bytecode, which costs milliseconds per start.
                 Interpreter.run(
                         interpreter.program().toString(),
                         "-I",
@@ -71,7 +71,7 @@ final class Bootstraps {
         }
     }
 
-    /** By itself the client unpacks its library to one name in /tmp, at each start. */
+    /** Also extracts the native library, which the client would unpack to /tmp on every start. */
     private static void writeJavaClient(final Path directory) throws IOException {
         final Path maps = Path.of("/proc/self/maps");
         if (!Files.exists(maps)) {

@@ -15,17 +15,17 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A failure as Lambda tells it.
+ * A function error in Lambda's format.
  *
- * @param body what the caller gets: JSON with errorType and errorMessage, or what a runtime posted.
+ * @param body the caller's response: JSON with errorType and errorMessage, or the runtime's body.
  */
 record FunctionError(String type, String message, byte[] body) {
-    /** A longer body is replaced by one with the start of its message. */
+    /** A longer body is replaced by one that holds only the start of the error message. */
     static final int MAX_BYTES = PayloadLimits.INLINE;
 
     private static final int MOST_CHARS = 4_096;
 
-    /** By default it would keep thousands of the names that functions have posted, however long. */
+    /** Field names are not cached: Jackson would retain thousands of them, of any length. */
     private static final JsonFactory JSON =
             JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
 
@@ -58,9 +58,9 @@ record FunctionError(String type, String message, byte[] body) {
     }
 
     /**
-     * What a runtime has posted, which may be anything.
+     * Parses an error that a runtime posted. The body may be malformed.
      *
-     * @param typeHeader null: there was none.
+     * @param typeHeader the error type header, or null if it is absent.
      */
     static FunctionError posted(final String typeHeader, final byte[] body) {
         String type = typeHeader == null ? "Runtime.Unknown" : typeHeader;
@@ -78,7 +78,7 @@ record FunctionError(String type, String message, byte[] body) {
                 }
             }
         } catch (final IOException ignored) {
-            // No JSON, or cut: what was read up to there counts.
+            // The body is truncated or not JSON: use the fields read so far.
         }
         return body.length == 0 || body.length > MAX_BYTES
                 ? of(type, message)
@@ -122,7 +122,7 @@ record FunctionError(String type, String message, byte[] body) {
         };
     }
 
-    /** The same, as the answer to one call. */
+    /** Returns this error with the request id prefixed to its message. */
     FunctionError forRequest(final String requestId) {
         return of(type, "RequestId: " + requestId + " Error: " + message);
     }

@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Brings what a guest prints to its log. No thread waits for it: the event loop looks from time to
- * time, and at the end of each run, which so gets exactly its own output.
+ * Copies a sandbox process's output to the function's log. No thread blocks on the pipe: the event
+ * loop polls it periodically and after each run, so that output is attributed to the right run.
  */
 final class GuestOutput {
     private static final int PIPE_BYTES = 64 << 10;
@@ -21,7 +21,7 @@ final class GuestOutput {
     private final RunLog log;
     private long pauseMs = LONGEST_PAUSE_MS / 2;
 
-    /** The end of what it printed before its first run, null after that. */
+    /** The tail of the output during initialisation; null once the first run has taken it. */
     private byte[] ofStart = {};
 
     GuestOutput(final InputStream pipe, final RunLog log) {
@@ -29,17 +29,17 @@ final class GuestOutput {
         this.log = log;
     }
 
-    /** Takes what is there. */
+    /** Reads the available output without blocking. */
     void drain() {
         try {
             final int count = Math.min(pipe.available(), PIPE_BYTES);
-            // Only a pipe that fills holds the function back.
+            // Poll faster only if the pipe is filling up, since a full pipe blocks the function.
             pauseMs = count > PIPE_BYTES / 4 ? 1 : Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
             if (count > 0) {
                 take(pipe.readNBytes(count));
             }
         } catch (final IOException ignored) {
-            // The guest is gone, and its end says why.
+            // The process has exited, and its exit is reported separately.
         }
     }
 
@@ -52,19 +52,19 @@ final class GuestOutput {
         }
     }
 
-    /** Until it is worth looking again. */
+    /** Returns the delay until the next poll. */
     long pauseMs() {
         return pauseMs;
     }
 
-    /** Once; null from then on. */
+    /** Returns the initialisation output on the first call, and null afterwards. */
     byte[] takeOutputOfStart() {
         final byte[] taken = ofStart;
         ofStart = null;
         return taken;
     }
 
-    /** For the reason of a failed start: the last line that is no part of a stack trace. */
+    /** Returns the last output line outside a stack trace, to explain a failed start. */
     String lastWords() {
         return new String(ofStart, UTF_8)
                 .lines()
@@ -74,7 +74,7 @@ final class GuestOutput {
                 .orElse("");
     }
 
-    /** The last 4 KiB of both, from the start of a character. */
+    /** Returns the last 4 KiB of the two arrays joined, cut at a UTF-8 character boundary. */
     static byte[] tailOf(final byte[] first, final byte[] second) {
         final byte[] both = Arrays.copyOf(first, first.length + second.length);
         System.arraycopy(second, 0, both, first.length, second.length);

@@ -20,9 +20,9 @@ import java.util.Objects;
 import java.util.StringJoiner;
 
 /**
- * Main class of a {@link FunctionHandler} in a process of its own; an instance is one connection to
- * the worker. It has nothing but the JDK, whose HTTP clients send no trailers, and reads only as
- * much HTTP as the worker writes.
+ * The main class of a process that runs a {@link FunctionHandler}; each instance is one Runtime API
+ * connection. It implements a minimal HTTP client, because it can use only the JDK, whose clients
+ * cannot send trailers.
  */
 public final class HandlerBootstrap {
     private static final String NEXT =
@@ -46,7 +46,7 @@ public final class HandlerBootstrap {
         out = new BufferedOutputStream(socket.getOutputStream());
     }
 
-    /** Arguments: the class of the handler, name and version of the function. */
+    /** The arguments are the handler class, the function name and the function version. */
     public static void main(final String[] args) throws Exception {
         final HandlerBootstrap first = new HandlerBootstrap(args);
         final FunctionHandler handler = first.load(args[0]);
@@ -79,17 +79,17 @@ public final class HandlerBootstrap {
         }
     }
 
-    /** Until the worker closes the connection, as it does to stop the sandbox. */
+    /** Serves calls until the worker closes the connection to stop the sandbox. */
     private void serve(final FunctionHandler handler) {
         try {
             send(NEXT);
             while (true) {
                 handle(handler, answer());
-                send(NEXT); // with the result, which saves a round trip
+                send(NEXT); // sent together with the result to save a round trip
                 answer();
             }
         } catch (final IOException expected) {
-            // The sandbox stops.
+            // The worker is stopping the sandbox.
         }
     }
 
@@ -107,7 +107,7 @@ public final class HandlerBootstrap {
         Thread.interrupted();
     }
 
-    /** Ends the process once the worker has what was posted. */
+    /** Halts the process after the worker has acknowledged the last post. */
     private Error exit() throws IOException {
         answer();
         Runtime.getRuntime().halt(1);
@@ -132,7 +132,7 @@ public final class HandlerBootstrap {
         out.write(body);
     }
 
-    /** Waits for the next answer, and returns its body. */
+    /** Waits for the next HTTP response and returns its body. */
     private byte[] answer() throws IOException {
         out.flush();
         line();
@@ -158,7 +158,7 @@ public final class HandlerBootstrap {
         return line.toString().strip();
     }
 
-    /** Prints a failure with its causes, and returns it as the body of an error. */
+    /** Prints the stack trace and returns the failure as a Lambda error body. */
     private static byte[] report(final Throwable problem) {
         problem.printStackTrace();
         final StringJoiner frames = new StringJoiner(",");
@@ -186,7 +186,7 @@ public final class HandlerBootstrap {
         return json.append('"').toString();
     }
 
-    /** One invocation, and the stream of its result. */
+    /** The context of one invocation, and the output stream for its result. */
     private final class Call extends OutputStream implements InvocationContext {
         private final String route = "invocation/" + headers.get("Lambda-Runtime-Aws-Request-Id");
         private final long invocationId = Long.parseLong(headers.get("Berth-Invocation-Id"));

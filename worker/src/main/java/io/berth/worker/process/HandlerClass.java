@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.zip.ZipFile;
 
-/** Lambda's client for Java starts without its handler's class, and then fails each call. */
+/** Detects a missing handler class, with which AWS's Java client starts but fails every call. */
 final class HandlerClass {
-    /** The index of a jar is read into the worker's heap. */
+    /** Larger jars are not searched, because a jar's index is read into the worker's heap. */
     private static final long MAX_JAR_BYTES = 8 << 20;
 
     private HandlerClass() {}
 
-    /** Whether the code certainly lacks it. */
+    /** Returns true only if the class is certainly absent from the function's code. */
     static boolean isMissing(final Path code, final String name) {
         final String file = name.replace('.', '/') + ".class";
         try {

@@ -10,14 +10,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Finds faults of the host that would fail the start of any process, and notices when they are
- * over. A failed start alone proves nothing, since a function can cause it: only the worker's own
- * test write or test launch decides. Thread safe.
+ * Detects host faults that would make every sandbox start fail, and detects when they clear. A
+ * function can cause its own start to fail, so only the worker's test write or test launch counts
+ * as evidence. Thread safe.
  */
 final class HostCheck implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** A launch that keeps failing is repeated so rarely that it takes a twentieth of the time. */
+    /** Spaces out failing test launches so that they use a twentieth of the time. */
     private static final int LAUNCH_PAUSE_FACTOR = 20;
 
     private static final long MAX_LAUNCH_PAUSE_NS = TimeUnit.SECONDS.toNanos(60);
@@ -43,14 +43,14 @@ final class HostCheck implements AutoCloseable {
     private long launchedNs = System.nanoTime();
     private long nextLaunchNs;
 
-    /** Something that the check does, and that may block. */
+    /** An action of the check. It may block. */
     interface Step {
         void run() throws IOException;
     }
 
     /**
-     * @param freeSpace deletes what the worker keeps but does not need.
-     * @param launch runs a sandbox that does nothing.
+     * @param freeSpace deletes unused cached files.
+     * @param launch runs an empty test sandbox.
      */
     HostCheck(
             final SandboxDirectory directory,
@@ -63,12 +63,12 @@ final class HostCheck implements AutoCloseable {
         this.log = log;
     }
 
-    /** One line for people; null if there is no fault. */
+    /** Returns a one-line description of the fault, or null if there is none. */
     String fault() {
         return fault;
     }
 
-    /** Begins the periodic check. Until then the check has no thread and touches no file. */
+    /** Starts the periodic check. Before that, this class has no thread and touches no file. */
     void watch() {
         if (!timer.isShutdown() && isWatching.compareAndSet(false, true)) {
             timer.scheduleWithFixedDelay(
@@ -77,10 +77,10 @@ final class HostCheck implements AutoCloseable {
     }
 
     /**
-     * Checks the host after a start has failed, and blocks meanwhile.
+     * Checks the host after a failed start. Blocks until the check is complete.
      *
      * @param hasItsCode whether the start got far enough for the launcher to be the cause.
-     * @return what is wrong with the directory; null if nothing is.
+     * @return the fault of the sandbox directory, or null if it has none.
      */
     String afterFailedStart(final boolean hasItsCode) {
         return afterFailedStart(hasItsCode, System.nanoTime());
@@ -99,7 +99,7 @@ final class HostCheck implements AutoCloseable {
     }
 
     /**
-     * Checks the host on the timer's thread, since a guest has ended before it reached the worker.
+     * Checks the host asynchronously after a sandbox process exited without connecting.
      *
      * @return the fault of the host, or null if it has none.
      */
@@ -129,7 +129,7 @@ final class HostCheck implements AutoCloseable {
 
     private void checkDirectory() {
         directoryFault = failureOf(directory::probe);
-        // The worker's own cache may have filled the disk, and no start will come to evict from it.
+        // The code cache may have filled the disk, and without starts nothing else evicts it.
         if (directoryFault != null && failureOf(freeSpace) == null) {
             directoryFault = failureOf(directory::probe);
         }
@@ -143,7 +143,7 @@ final class HostCheck implements AutoCloseable {
         nextLaunchNs = launchedNs + Math.min(MAX_LAUNCH_PAUSE_NS, tookNs * LAUNCH_PAUSE_FACTOR);
     }
 
-    /** A host without a free thread or process id gives an OutOfMemoryError. */
+    /** Returns the failure or null. OutOfMemoryError here means no free thread or process id. */
     private static String failureOf(final Step step) {
         try {
             step.run();

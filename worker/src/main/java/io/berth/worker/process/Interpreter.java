@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The real program behind a name such as {@code python3}. What PATH leads to is often a script of a
- * version manager, which is slow and does not work in a sandbox. So it is run once, and asked.
+ * The real executable behind a name such as {@code python3}. PATH often leads to a version
+ * manager's shim, which is slow and fails in a sandbox, so it is run once to report the real path.
  *
- * @param needs files and directories of the host without which it does not run.
+ * @param needs the host files and directories that the interpreter requires.
  */
 public record Interpreter(Path program, List<Path> needs) {
     static final Path OWN_JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
@@ -38,9 +38,9 @@ public record Interpreter(Path program, List<Path> needs) {
             """;
 
     /**
-     * The first of these programs that works.
+     * Returns the first of the programs that works.
      *
-     * @throws IOException with what the first has said, if none does.
+     * @throws IOException with the first program's error, if none works.
      */
     public static Interpreter find(final FunctionRuntime runtime, final List<Path> programs)
             throws IOException {
@@ -64,7 +64,7 @@ public record Interpreter(Path program, List<Path> needs) {
                 : first;
     }
 
-    /** Not all of a prefix: that may be somebody's home. */
+    /** Exposes only some directories of Python's prefix, which may be a user's home directory. */
     private static Interpreter python(final Path program) throws IOException {
         final List<Path> said = ask(MARK, program.toString(), "-I", "-c", ASK_PYTHON);
         return new Interpreter(
@@ -102,7 +102,7 @@ public record Interpreter(Path program, List<Path> needs) {
         return new Interpreter(home.resolve("bin/java"), List.of(home));
     }
 
-    /** The paths that a command prints behind a mark; at least one. */
+    /** Runs a command and returns the paths that it prints after the marker; fails if none. */
     private static List<Path> ask(final String mark, final String... command) throws IOException {
         final String output = run(command);
         final List<Path> paths =
@@ -117,7 +117,7 @@ public record Interpreter(Path program, List<Path> needs) {
         return paths;
     }
 
-    /** Runs a command that prints little, and returns that. */
+    /** Runs a command and returns its output, which must fit into the pipe's buffer. */
     static String run(final String... command) throws IOException {
         final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (InputStream output = process.getInputStream()) {

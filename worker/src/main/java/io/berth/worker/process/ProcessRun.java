@@ -2,15 +2,15 @@ package io.berth.worker.process;
 
 import io.berth.worker.sandbox.Run;
 
-/** A run in a process, and what its runtime has posted for it so far. On the event loop. */
+/** The state of one run in a sandbox process. Used only on the event loop. */
 final class ProcessRun {
     enum State {
-        /** Waits for a request to {@code /next}. */
+        /** Waiting for the runtime to request {@code /next}. */
         QUEUED,
         DELIVERED,
-        /** Its result or error is on its way. */
+        /** The runtime is sending the result or error. */
         POSTING,
-        /** Waits for the request to {@code /next} with which its runtime is done with it. */
+        /** The result has arrived; the following request to {@code /next} completes the run. */
         ANSWERED,
         OVER
     }
@@ -21,13 +21,13 @@ final class ProcessRun {
     String contentType = "";
     byte[] result;
 
-    /** Null: it has not failed. */
+    /** The run's error, or null if it has not failed. */
     FunctionError error;
 
-    /** Its error is one of a connection, which the end of the process would explain better. */
+    /** True if the error is a broken connection. A process exit replaces it as the better cause. */
     boolean isCut;
 
-    /** Why it was asked to end, null: it was not. */
+    /** Why the run was interrupted, or null if it was not. */
     FunctionError interruption;
 
     ProcessRun(final Run run) {

@@ -20,8 +20,8 @@ import java.nio.file.FileSystemException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A sandbox whose function is a process. Its start, which may wait for code, has a thread; from the
- * launch on everything goes to a {@link RuntimeSession} on the event loop.
+ * A sandbox that runs its function in a process. The start runs on a separate thread, as it may
+ * wait for code. After the launch, a {@link RuntimeSession} on the event loop takes over.
  */
 final class ProcessSandbox implements ActiveSandbox, Metered {
     private final SandboxSpec spec;
@@ -34,7 +34,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
     private volatile Guest guest;
     private volatile boolean hasConnected;
 
-    /** What the worker does for it before the launch; null: that has failed. */
+    /** The current preparation step, for reports of slow starts; null if preparation failed. */
     private volatile String step = "fetching and unpacking its code";
 
     ProcessSandbox(final SandboxSpec spec, final NoticeQueue notices, final RunLog log) {
@@ -43,7 +43,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
         this.log = log;
     }
 
-    /** Blocks until the guest is launched. */
+    /** Fetches the code and launches the process. Blocks until then. */
     void start(final ProcessSandboxes host) {
         CodeCache.Code code = null;
         try {
@@ -95,7 +95,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
         return isWorded ? problem.getMessage() : problem.toString();
     }
 
-    /** A launcher that fails after the launch looks like a program that exits immediately. */
+    /** Checks the host, since a late launcher failure looks like a program that exited early. */
     private CompletableFuture<String> hostFault(final GuestEnd end, final HostCheck check) {
         return hasConnected || end.cause() == GuestEnd.Cause.KILLED
                 ? CompletableFuture.completedFuture(null)
@@ -136,13 +136,13 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
         isStopped = true;
         if (session == null) {
             tellIfSlow();
-            notices.stopped(spec.id()); // a download may go on, for the next start
+            notices.stopped(spec.id()); // a code download may continue, for the next start
         } else {
             loop.execute(session::stop);
         }
     }
 
-    /** A guest is frozen a second after its last call. */
+    /** A sandbox is inactive while frozen, which happens a second after its last call. */
     @Override
     public boolean isActive() {
         return guest != null && !guest.isFrozen();

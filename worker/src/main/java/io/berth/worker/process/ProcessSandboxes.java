@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What the process sandboxes of a worker share. Nothing of it runs before the first one starts. */
+/** The resources shared by a worker's process sandboxes. They start with the first sandbox. */
 public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHost, AutoCloseable {
     private static final int LONG_HEADS = 8;
 
@@ -35,7 +35,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private final SandboxDirectory directory;
     private final HostCheck check;
 
-    /** At most one thread, so that a thaw never overtakes a freeze. It ends when it is idle. */
+    /** Has at most one thread, so that a thaw never overtakes a freeze. It exits when idle. */
     private final Executor freezer =
             new ThreadPoolExecutor(
                     0,
@@ -63,9 +63,9 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private boolean isClosed;
 
     /**
-     * Ends what a killed worker has left in the same directory.
+     * Also cleans up the sandboxes that a killed worker left in the same directory.
      *
-     * @param log takes lines for people, from any thread.
+     * @param log receives log lines, from any thread.
      */
     public ProcessSandboxes(
             final ProcessSettings settings,
@@ -80,7 +80,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
                 new HostCheck(
                         directory, () -> cache().evictUnused(), () -> launcher().check(), log);
         Launchers.cleanUp(directory.guests());
-        // A worker that has never needed the directory is not faulty for lack of it.
+        // An unusable directory is not a fault on a worker that has never needed it.
         if (directory.wasUsed() && !settings.programs().isEmpty()) {
             check.watch();
         }
@@ -95,7 +95,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         return sandbox;
     }
 
-    /** The command names it {@code TENANT/DIGEST}. */
+    /** Acquires the function's code, which the spec names as {@code TENANT/DIGEST}. */
     CodeCache.Code code(final SandboxSpec spec) throws IOException {
         directory.create();
         return cache().acquire(spec.tenant(), spec.code().substring(spec.tenant().length() + 1));
@@ -117,7 +117,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
             throw new IOException("the worker is ending");
         }
         if (launcher == null) {
-            // On a disk that is nearly full, auto could fall back to less isolation for good.
+            // Probe first: a full disk could make 'auto' settle on weaker isolation permanently.
             directory.probe();
             launcher =
                     Launchers.open(
@@ -160,7 +160,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         return longHeads;
     }
 
-    /** Ends all processes. */
+    /** Terminates all sandbox processes. */
     @Override
     public synchronized void close() {
         isClosed = true;

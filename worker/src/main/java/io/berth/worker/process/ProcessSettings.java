@@ -18,24 +18,24 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * How a worker runs functions in processes.
+ * A worker's settings for running functions as processes.
  *
- * @param directory the worker's alone: code, bootstraps and what its launcher keeps.
- * @param cacheBytes most bytes of code that is kept.
- * @param programs the runtimes that it offers, each with the programs to try for it, in order.
+ * @param directory the worker's private directory for code, bootstraps and launcher state.
+ * @param cacheBytes the size limit of the code cache.
+ * @param programs the offered runtimes, each with its candidate executables in order.
  */
 public record ProcessSettings(
         Path directory,
         long cacheBytes,
         Map<FunctionRuntime, List<Path>> programs,
         IsolationSettings isolation) {
-    /** The key of {@link #directory}. */
+    /** The configuration key of {@link #directory}. */
     public static final String DIRECTORY = "berth.worker.sandbox.dir";
 
     private static final String AUTO = "auto";
     private static final String OFF = "off";
 
-    /** Looks at files only: no program is run before a function needs it. */
+    /** Reads the settings. No interpreter is executed until a function needs it. */
     public static ProcessSettings read(
             final ProcessProperties properties, final Path defaultDirectory) {
         final Map<FunctionRuntime, List<Path>> programs = new EnumMap<>(FunctionRuntime.class);
@@ -84,7 +84,7 @@ public record ProcessSettings(
         return named;
     }
 
-    /** All programs of this name in the directories of PATH. */
+    /** Returns all executables with this name on PATH. */
     public static List<Path> onPath(final String name) {
         final List<Path> found = new ArrayList<>();
         for (final String directory :
@@ -95,7 +95,7 @@ public record ProcessSettings(
                     found.add(program);
                 }
             } catch (final InvalidPathException ignored) {
-                // A name that this locale can't spell.
+                // Skip a PATH entry that the current locale cannot encode.
             }
         }
         return found;
@@ -106,9 +106,9 @@ public record ProcessSettings(
     }
 
     /**
-     * These labels with those of the runtimes, as far as a worker can have more.
+     * Adds the labels of the offered runtimes to the given ones, up to the label limit.
      *
-     * @param warnings hears of each that is left out.
+     * @param warnings receives a warning for each label that does not fit.
      */
     public String addLabels(final String labels, final Consumer<String> warnings) {
         String all = labels;
@@ -129,7 +129,7 @@ public record ProcessSettings(
         return all;
     }
 
-    /** For its owner alone: it holds the environments of functions. */
+    /** Creates the directory with owner-only access, as it holds functions' environments. */
     Path makeDirectory() throws IOException {
         try {
             Files.createDirectories(directory.getParent());

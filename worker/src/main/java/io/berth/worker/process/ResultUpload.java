@@ -17,8 +17,8 @@ import java.io.ByteArrayOutputStream;
 import java.util.Base64;
 
 /**
- * The body of a request to {@code /response}. A short one is handed over whole. A stream or a long
- * one goes on in parts, and the connection is read only as fast as those are taken.
+ * Receives the body of a request to {@code /response}. A short body is passed on whole. A streamed
+ * or long one is passed on in parts, with back pressure on the connection.
  */
 final class ResultUpload {
     private static final AsciiString MODE =
@@ -82,10 +82,10 @@ final class ResultUpload {
         }
     }
 
-    /** The body is complete. Returns why it is no result, or null. */
+    /** Completes the body. Returns null on success, or the error that replaces the result. */
     FunctionError end(final HttpHeaders trailers) {
         channel.config().setAutoRead(true);
-        // Go announces both with every body, and may send them empty.
+        // Go's client declares both error trailers for every body, and may send them empty.
         final String type = trailers.get(RuntimeConnection.ERROR_TYPE, "");
         final String body = trailers.get(ERROR_BODY, "");
         if (!type.isEmpty() || !body.isEmpty()) {

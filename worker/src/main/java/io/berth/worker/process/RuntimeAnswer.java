@@ -3,14 +3,14 @@ package io.berth.worker.process;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * A response of the Runtime API, as its bytes.
+ * An encoded HTTP response of the Runtime API.
  *
- * @param head ends with the blank line.
- * @param isLast whether the connection is closed after it.
+ * @param head the status line and headers, including the blank line.
+ * @param isLast whether the connection closes after this response.
  */
 record RuntimeAnswer(byte[] head, byte[] body, boolean isLast) {
     /**
-     * @param lines the status line and the headers, each with its line end.
+     * @param lines the status line and the headers, each ending in CRLF.
      */
     static RuntimeAnswer of(final StringBuilder lines, final byte[] body) {
         return new RuntimeAnswer(lines.append("\r\n").toString().getBytes(ISO_8859_1), body, false);

@@ -9,9 +9,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.HexFormat;
 import java.util.UUID;
 
-/** What the Runtime API answers. Names of headers are spelled as Lambda does: scripts grep them. */
+/** Builds Runtime API responses. Header names use Lambda's exact case, as scripts grep them. */
 final class RuntimeAnswers {
-    /** Some clients read the body of a 202. */
+    /** The body of a 202 response, which some clients read. */
     private static final byte[] STATUS_OK = "{\"status\":\"OK\"}".getBytes(UTF_8);
 
     private static final int USUAL_HEAD = 384;
@@ -36,8 +36,8 @@ final class RuntimeAnswers {
     }
 
     /**
-     * @param payload is empty where the caller writes the payload itself.
-     * @param length of the payload.
+     * @param payload empty if the caller writes the payload separately.
+     * @param length the length of the payload in either case.
      */
     static RuntimeAnswer event(
             final SandboxSpec spec, final Run run, final byte[] payload, final int length) {
@@ -83,7 +83,7 @@ final class RuntimeAnswers {
         return RuntimeAnswer.of(jsonHead(status.toString(), body.length), body);
     }
 
-    /** The type is this whatever the body: the core of the official clients crashes without it. */
+    /** Always declares JSON, whatever the body: AWS's runtime clients crash without that header. */
     private static StringBuilder jsonHead(final String status, final int length) {
         return new StringBuilder(USUAL_HEAD)
                 .append("HTTP/1.1 ")
@@ -93,7 +93,7 @@ final class RuntimeAnswers {
                 .append("\r\n");
     }
 
-    /** A caller's text as one line of ASCII; JSON keeps its meaning. */
+    /** Escapes a caller's text into one ASCII line for a header. JSON keeps its meaning. */
     private static String ascii(final String text) {
         for (final char c : text.toCharArray()) {
             if (c <= ' ' || c > '~') {

@@ -23,17 +23,17 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.Semaphore;
 
-/** One connection of a guest to its Runtime API: routes, and what a connection may cost. */
+/** One connection from a sandbox to the Runtime API. Routes requests and limits resource use. */
 final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     static final AsciiString ERROR_TYPE = AsciiString.cached("lambda-runtime-function-error-type");
 
     static final String INVOCATION = "/2018-06-01/runtime/invocation/";
     static final String NEXT = INVOCATION + "next";
 
-    /** Clients put the cause of an error, up to 1 MB of it, into a header. */
+    /** The header size limit. Clients put an error's cause, up to 1 MB, into a header. */
     private static final int LONGEST_HEAD = (1 << 20) + (64 << 10);
 
-    /** A longer one needs a permit, of which the worker has few. */
+    /** Longer headers need one of the worker's few permits, which bounds total memory use. */
     private static final int USUAL_HEAD = 64 << 10;
 
     private static final int SPARE_ANSWERS = 4;
@@ -47,10 +47,10 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     private boolean keepsAlive;
     private boolean isFlushScheduled;
 
-    /** It waits for an event of extensions, which never comes. */
+    /** True if an extension is waiting here for an event. Berth never sends one. */
     private boolean isExtension;
 
-    // of the request that is being read
+    // state of the request being read
     private HttpRequest request;
     private long bodyLength;
     private RuntimeAnswer decided;
@@ -82,13 +82,13 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
                 .addLast(connection.new HeadMeter(), new RuntimeDecoder(limits), connection);
     }
 
-    /** Answers its oldest request to {@code /next}. */
+    /** Sends a run's event in response to the oldest request to {@code /next}. */
     void deliver(final ProcessRun run, final byte[] payload) {
         answers.fill(run, event(run, payload, payload.length));
         flushEvents();
     }
 
-    /** Does the same with a large payload, which is given back when it is written. */
+    /** Sends an event with a large payload, and returns the borrowed buffer once it is written. */
     void deliver(final ProcessRun run, final PayloadLoan loan) {
         answers.fill(
                         run,
@@ -102,7 +102,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
         return lastIfDue(RuntimeAnswers.event(session.spec(), run.run, payload, length));
     }
 
-    /** The events for several slots that come in one turn of the event loop share a write. */
+    /** Batches the events of one event loop iteration into one write if there are several slots. */
     private void flushEvents() {
         if (session.spec().slots() == 1) {
             answers.flush();
@@ -131,7 +131,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     public void channelRead(final ChannelHandlerContext context, final Object message) {
         undecodedBytes = 0;
         if (!channel.isActive() || session.isEnding()) {
-            // Not closed: with its last breath a runtime would log an error that is none.
+            // Stop reading but don't close, or the exiting runtime would log a spurious error.
             channel.config().setAutoRead(false);
             ReferenceCountUtil.release(message);
         } else if (message == RuntimeDecoder.NEXT) {
@@ -186,7 +186,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean admitsRequest(final boolean isKeepAlive) {
-        // Answers must not pile up. A slot needs two: to its result, and to its next request.
+        // Limit pending responses. Each slot needs two: one for its result and one for /next.
         if (isExtension || answers.size() >= 2 * session.spec().slots() + SPARE_ANSWERS) {
             close();
             return false;
@@ -226,7 +226,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Returns the answer to a post whose body does not count, or null if the run waits for it. */
+    /** Returns the response to a post whose body is ignored, or null if the run needs the body. */
     private static RuntimeAnswer answerWithoutReading(
             final ProcessRun run, final boolean isResult) {
         if (run == null) {
@@ -234,7 +234,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
                     HttpResponseStatus.BAD_REQUEST, "InvalidRequestID", "Invalid request ID");
         }
         if (!isResult && run.error != null) {
-            // Java's client reports the 413 of its result, and would end if that were refused too.
+            // Java's client posts an error after a 413, and would exit if that were rejected too.
             return RuntimeAnswers.ACCEPTED;
         }
         return run.state == ProcessRun.State.DELIVERED
@@ -245,7 +245,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     private void read(final ByteBuf content) {
         bodyLength += content.readableBytes();
         if (bodyLength > (upload == null ? PayloadLimits.WHOLE : 2L * PayloadLimits.STREAMED)) {
-            close(); // it may never end
+            close(); // the body may be endless
         } else if (upload != null) {
             upload.add(content);
         } else if (body.size() <= FunctionError.MAX_BYTES) {
@@ -277,7 +277,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
         body = null;
     }
 
-    /** Extensions are let in and get no events: Go's client registers one to hear of its end. */
+    /** Extensions may register but get no events. Go's client registers one for shutdown notice. */
     private void serveRare(final String route) {
         switch (route) {
             case "POST /2018-06-01/runtime/init/error", "POST /2020-01-01/extension/init/error" ->
@@ -306,12 +306,12 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
         answers.add(lastIfDue(answer));
     }
 
-    /** The decoder keeps the memory of a long head for as long as its connection lasts. */
+    /** Closes the connection after long headers, as the decoder would retain their memory. */
     private RuntimeAnswer lastIfDue(final RuntimeAnswer answer) {
         return keepsAlive && !hasPermit ? answer : answer.asLast();
     }
 
-    /** Who has sent result and {@code /next} together is woken once, for both answers. */
+    /** Defers the flush while {@code /next} is pending, so one wake-up delivers both responses. */
     @Override
     public void channelReadComplete(final ChannelHandlerContext context) {
         if (!answers.awaitsEvent()) {
@@ -340,7 +340,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
         channel.close();
     }
 
-    /** Counts what the decoder has got without making anything of it. */
+    /** Counts the bytes that the decoder has buffered, and demands a permit for long headers. */
     private final class HeadMeter extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(final ChannelHandlerContext context, final Object bytes) {

@@ -37,7 +37,7 @@ final class RuntimeDecoder extends HttpRequestDecoder {
     private static final byte[] BEFORE_BODY = bytes("\r\n\r\n");
     private static final int MAX_DIGITS = 5;
 
-    /** The head of a result fits into this, with the longest request id. */
+    /** Large enough for a result's request line and headers with the longest request id. */
     private static final int WINDOW = 320;
 
     private final byte[] window = new byte[WINDOW];
@@ -64,7 +64,7 @@ final class RuntimeDecoder extends HttpRequestDecoder {
         }
     }
 
-    /** Returns null, and reads nothing, unless the input begins with one of the two requests. */
+    /** Decodes one of the two common requests. Otherwise returns null and consumes nothing. */
     private Object readUsual(final ByteBuf input) {
         windowLength = Math.min(WINDOW, input.readableBytes());
         input.getBytes(input.readerIndex(), window, 0, windowLength);

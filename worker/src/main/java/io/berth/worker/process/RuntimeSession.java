@@ -25,36 +25,36 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * The life of one guest, from its launch to its end: which of its requests to {@code /next} gets
- * which run, and when a run is over. All of it on the event loop.
+ * Manages one sandbox process from launch to exit: assigns runs to its requests to {@code /next}
+ * and decides when each run is complete. Used only on the event loop.
  */
 final class RuntimeSession {
     private static final long MS = 1_000_000L;
 
-    /** Calls that follow each other do not pay for thawing. */
+    /** Idle time before freezing, so that calls in quick succession don't pay for a thaw. */
     private static final long FREEZE_AFTER_NS = 1_000 * MS;
 
-    /** A runtime may work on after its answer; the caller waits for that no longer than this. */
+    /** How long a result waits for a runtime that keeps working after it has responded. */
     private static final long RESULT_GRACE_NS = 20 * MS;
 
-    /** After an error runtimes print its trace, and some end: no next call is to meet that. */
+    /** How long an error waits for the runtime to log it or exit, so no new call runs into that. */
     private static final long ERROR_GRACE_NS = 1_000 * MS;
 
-    /** For {@code close()} of a handler; well within the time after which a stop is stuck. */
+    /** Time allowed for a handler's {@code close()}; well below the timeout for a stuck stop. */
     private static final long CLOSE_GRACE_MS = 500;
 
-    /** A start that is stopped sooner is no longer needed, rather than too slow. */
+    /** A start that is stopped sooner than this was merely not needed, and is not called slow. */
     static final long SLOW_START_NS = 2_000 * MS;
 
-    /** The protocol has read the clock a moment before the run did. */
+    /** Tolerance for detecting a timeout: the protocol reads the clock just before the run. */
     private static final long CLOCK_MARGIN_NS = 50 * MS;
 
     private static final int SPARE_CONNECTIONS = 16;
 
-    /** Connections and requests from one call to the next: the event loop is everybody's. */
+    /** Limits connections and requests between two calls, as all sandboxes share the event loop. */
     private static final int MAX_REQUESTS = 2_000;
 
-    /** What dash and bash say of a file that is there, but needs one that is not. */
+    /** The misleading error of dash and bash when a file exists but its interpreter does not. */
     private static final Pattern NO_INTERPRETER =
             Pattern.compile("/bootstrap: (cannot execute: required file )?not found$");
 
@@ -81,12 +81,12 @@ final class RuntimeSession {
     private boolean isEnding;
     private boolean isGone;
 
-    /** For which it is ended, null: none. */
+    /** The error for which the process is being killed, or null. */
     private FunctionError fault;
 
     /**
-     * @param isHandler whether it is a handler of Berth's, which gets an empty payload as it is,
-     *     and time to close.
+     * @param isHandler whether the function is a Berth {@code FunctionHandler}, which receives
+     *     empty payloads unchanged and gets time to close.
      */
     RuntimeSession(
             final SandboxSpec spec,
@@ -110,13 +110,11 @@ final class RuntimeSession {
         return notices;
     }
 
-    // ---- the launcher; connections may come before the guest does
+    // ---- events from the launcher; a connection may arrive before launched() is called
 
     /**
-     * @param newFreezer runs tasks in order. Freezing and thawing can block on a lock of the
-     *     kernel.
-     * @param newHostFault asked after a failed start; gives the fault of the host that explains it,
-     *     or null.
+     * @param newFreezer runs freezes and thaws in order; they can block on a kernel lock.
+     * @param newHostFault called after a failed start; returns the host fault behind it, or null.
      */
     void launched(
             final Guest launched,
@@ -216,7 +214,7 @@ final class RuntimeSession {
     }
 
     /**
-     * The failure is final only if the function caused it: another worker may have a sound host.
+     * The failure is final only if the function caused it: another worker's host may be healthy.
      */
     private void endedBeforeReady(final GuestEnd end, final String text) {
         final CompletableFuture<String> verdict = hostFault.apply(end);
@@ -227,7 +225,7 @@ final class RuntimeSession {
         verdict.thenAcceptAsync(
                 ofHost -> {
                     if (isStopping) {
-                        log.close(); // stop() has reported the end
+                        log.close(); // stop() has already reported the exit
                     } else {
                         failStart(text, ofHost);
                     }
@@ -257,11 +255,11 @@ final class RuntimeSession {
         log.close();
     }
 
-    // ---- the worker
+    // ---- commands from the worker
 
     void run(final Run run) {
         if (isGone) {
-            return; // it ends with the word that the sandbox has
+            return; // the notice of the sandbox's exit also fails this run
         }
         final String given = run.attributes().requestId();
         if (!isUsableId(given) || runs.containsKey(given)) {
@@ -276,7 +274,7 @@ final class RuntimeSession {
         deliver();
     }
 
-    /** Runtimes put a request id into paths as it is. */
+    /** Runtimes put the request id into URL paths unescaped, so it must be URL-safe. */
     private static boolean isUsableId(final String id) {
         for (final char c : id.toCharArray()) {
             if (!isIdCharacter(c)) {
@@ -294,7 +292,7 @@ final class RuntimeSession {
                 || c == '_';
     }
 
-    /** One run can't be taken out of a process, so that ends when all that it has are to end. */
+    /** A single run can't be aborted, so the process is killed once all runs are interrupted. */
     void interrupt(final Run run) {
         final ProcessRun found = runs.get(run.requestId());
         if (found != null && found.run == run) {
@@ -345,9 +343,9 @@ final class RuntimeSession {
         }
     }
 
-    // ---- the runtime
+    // ---- requests from the runtime
 
-    /** Whether it may have one more connection. */
+    /** Registers a connection, or returns false if the sandbox has too many. */
     boolean admits(final RuntimeConnection connection) {
         countRequest();
         return connections.size() < 2 * spec.slots() + SPARE_CONNECTIONS
@@ -381,7 +379,7 @@ final class RuntimeSession {
         waiting.removeIf(connection::equals);
     }
 
-    /** Whether it was still starting, as it must be for that. */
+    /** Handles an initialisation error. Returns false if the runtime had already started. */
     boolean initFailed(final FunctionError error) {
         if (!isReady) {
             endFor(error);
@@ -390,7 +388,7 @@ final class RuntimeSession {
     }
 
     void next(final RuntimeConnection connection) {
-        waiting.push(connection); // the thread that ran last is the warmest
+        waiting.push(connection); // LIFO: the thread that ran last has the warmest caches
         becomeReady();
         if (!answered.isEmpty()) {
             finish(answered.peek());
@@ -401,7 +399,7 @@ final class RuntimeSession {
     private void deliver() {
         while (!isEnding && !queued.isEmpty() && !waiting.isEmpty()) {
             final ProcessRun run = queued.poll();
-            // The worker may have stood still: past its limit the slot may be another's.
+            // After a stall the run may be past its deadline, and its slot reassigned.
             if (run.interruption == null && run.run.remainingNs() > 0) {
 
                 requests = 0;
@@ -422,13 +420,13 @@ final class RuntimeSession {
         }
     }
 
-    /** Null: no such run goes on. */
+    /** Returns the unfinished run with this request id, or null. */
     ProcessRun find(final String requestId) {
         return runs.get(requestId);
     }
 
     /**
-     * @param error null: it has its result.
+     * @param error the run's error, or null if it succeeded.
      */
     void answered(final ProcessRun run, final FunctionError error) {
         if (run.state != State.DELIVERED && run.state != State.POSTING) {
@@ -443,7 +441,7 @@ final class RuntimeSession {
         }
     }
 
-    /** The connection has failed that carried the payload or the result. */
+    /** Fails a run because the connection that carried its payload or result broke. */
     void cut(final ProcessRun run, final String type, final String message) {
         run.isCut = run.state != State.ANSWERED;
         answered(run, FunctionError.of(type, message).forRequest(run.run.requestId()));

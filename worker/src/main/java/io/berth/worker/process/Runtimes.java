@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Command and environment of a function, by its runtime. Thread safe; may wait for programs. */
+/** Builds a function's command line and environment for its runtime. Thread safe; may block. */
 final class Runtimes {
     static final String REGION = "us-east-1";
 
     private static final String CALLS_AT_ONCE = "AWS_LAMBDA_MAX_CONCURRENCY";
 
-    /** What a JVM or Node needs beside its heap. */
+    /** Memory that a JVM or Node needs in addition to its heap. */
     private static final int BESIDE_HEAP_MB = 64;
 
-    /** Which a function's own environment overrides. SDKs do not start without region and key. */
+    /** Variables that a function can override. AWS SDKs don't start without a region and a key. */
     private static final Map<String, String> DEFAULTS =
             Map.of(
                     "AWS_REGION",
@@ -44,7 +44,7 @@ final class Runtimes {
                     "TZ",
                     ":UTC");
 
-    /** The code has nothing that could be started. */
+    /** Thrown if the function's code has no usable entry point. */
     static final class NoEntryPoint extends Exception {
         NoEntryPoint(final String message) {
             super("Runtime.InvalidEntrypoint: " + message);
@@ -61,7 +61,7 @@ final class Runtimes {
     }
 
     /**
-     * @param taskRoot where the guest sees its code.
+     * @param taskRoot the path of the code as seen inside the sandbox.
      */
     GuestSpec guest(final SandboxSpec spec, final CodeCache.Code code, final String taskRoot)
             throws IOException, NoEntryPoint {
@@ -139,7 +139,7 @@ final class Runtimes {
         return runtime == FunctionRuntime.HANDLER ? FunctionRuntime.JAVA : runtime;
     }
 
-    /** Somebody may have deleted the files under the running worker. */
+    /** Checks that the bootstrap files were not deleted while the worker was running. */
     private static boolean isIntact(final Installed known) {
         return known != null && Files.isDirectory(known.bootstrap);
     }
@@ -170,14 +170,14 @@ final class Runtimes {
         all.put(
                 "AWS_LAMBDA_LOG_STREAM_NAME",
                 "[" + spec.qualifier() + "]" + Long.toHexString(spec.id()));
-        // Official clients change their ways when it is there at all.
+        // Unset for one slot: AWS's runtime clients change behaviour if the variable exists at all.
         all.compute(
                 CALLS_AT_ONCE,
                 (key, given) -> spec.slots() > 1 ? Integer.toString(spec.slots()) : null);
         return all;
     }
 
-    /** Those that the function's own options leave open: the command line would override them. */
+    /** Returns only the heap options that the function does not set, so as not to override it. */
     static List<String> heapOptions(final String given, final int heapMb) {
         if (given.matches("(?s).*-(Xmx|XX:MaxHeapSize=).*")) {
             return List.of();
@@ -193,7 +193,7 @@ final class Runtimes {
             final Manifest manifest,
             final Installed own,
             final int heapMb) {
-        // Only the launcher knows TMPDIR, and a JVM does not read it.
+        // A shell passes on TMPDIR, which only the launcher knows and the JVM ignores.
         final List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -224,7 +224,7 @@ final class Runtimes {
         } else {
             command.addAll(
                     List.of(
-                            // As in the worker, for Berth's client.
+                            // Needed by Berth's client, if the handler uses it.
                             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                             "-cp",
                             own.bootstrap + ":.:*:lib/*",
@@ -236,7 +236,7 @@ final class Runtimes {
         return command;
     }
 
-    /** For these the kernel would only say that there is no such file, or a shell something odd. */
+    /** Detects common bootstrap mistakes, for which the kernel or shell gives misleading errors. */
     private static void checkBootstrap(final Path file) throws IOException, NoEntryPoint {
         if (!Files.isRegularFile(file)) {
             throw new NoEntryPoint("the code has no file 'bootstrap' at its top");

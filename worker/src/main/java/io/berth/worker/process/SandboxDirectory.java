@@ -29,7 +29,7 @@ final class SandboxDirectory {
         return settings.directory().resolve(GUESTS);
     }
 
-    /** Whether an earlier worker has started a process here. */
+    /** Whether an earlier worker has launched a sandbox in this directory. */
     boolean wasUsed() {
         return Files.isDirectory(guests());
     }
@@ -41,7 +41,7 @@ final class SandboxDirectory {
         }
     }
 
-    /** A check that writes nothing. It does not see a lack of inodes or an exceeded quota. */
+    /** A read-only check. It can't detect exhausted inodes or an exceeded quota. */
     boolean looksWritable() {
         final File target = target().toFile();
         return Files.isWritable(target.toPath())
@@ -49,7 +49,7 @@ final class SandboxDirectory {
     }
 
     /**
-     * Writes and deletes a directory with a file in it.
+     * Tests the directory by writing and deleting a subdirectory with a file.
      *
      * @throws IOException with one line that names the directory, the cause and the remedy.
      */
@@ -58,7 +58,7 @@ final class SandboxDirectory {
         try {
             create();
             try {
-                // A file system that compresses would store zeros in no space.
+                // Use random bytes: a compressing file system needs no space for zeros.
                 final byte[] content = new byte[MIN_FREE_BYTES];
                 ThreadLocalRandom.current().nextBytes(content);
                 Files.write(Files.createDirectories(probe).resolve("file"), content);

@@ -1,2 +1,2 @@
-/** Functions in processes of their own, and the Runtime API of AWS Lambda that serves them. */
+/** Runs functions as separate processes and serves them the AWS Lambda Runtime API. */
 package io.berth.worker.process;

@@ -6,31 +6,31 @@ import io.berth.wire.ReceiveWindow;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A payload on its way to a slot. Its run has not begun (rule 22). */
+/** An incoming chunked payload for a slot. Its run has not started yet (rule 22). */
 final class Arrival {
     final long id;
     final RunSlot slot;
     final int length;
     final long openedNs;
 
-    /** A copy of the OpenRun, which is judged again when the payload is whole. */
+    /** A copy of the OpenRun message, which is admitted again once the payload is complete. */
     final OpenRunDecoder open = new OpenRunDecoder();
 
     final RunDecoder run = new RunDecoder();
 
     ReceiveWindow window = new ReceiveWindow();
 
-    /** Null: it waits for memory. */
+    /** The reassembly buffer, or null while the transfer waits for memory. */
     MutableDirectBuffer bytes;
 
-    /** Of those bytes to the sandbox; null: there was none. */
+    /** The loan of the buffer to the sandbox, or null if it was not lent. */
     PayloadLoan loan;
 
     long replyTo;
     long creditTo;
     long movedNs;
 
-    /** Its token is revoked as soon as the transfer is over, after its run has begun if it can. */
+    /** Whether to revoke the token when the transfer ends, after its run had a chance to start. */
     boolean isRevoked;
 
     Arrival(
@@ -58,18 +58,18 @@ final class Arrival {
         return window.received() == length;
     }
 
-    /** It is over: whether its sandbox has yet to read its bytes. */
+    /** Whether the sandbox still holds the buffer of this finished transfer. */
     boolean isLent() {
         return loan != null && loan.isOut();
     }
 
-    /** Its run has ended without a look at the bytes that were lent. */
+    /** Whether the run finished without ever opening the lent buffer. */
     boolean isForsaken() {
         return (slot.runningToken != run.token() || slot.sequence != run.sequence())
                 && !loan.isOpen();
     }
 
-    /** Whether the other, under a later placement, can go on from here. */
+    /** Whether the other transfer, under a later placement, can resume from this partial one. */
     boolean isBeginningOf(final Arrival other) {
         return !isWhole()
                 && run.clientId() == other.run.clientId()

@@ -6,9 +6,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The memory in which payloads are put together and wait for their sandboxes, within its budget
- * (rule 42). That of a transfer that is over stays for a while unless it is needed: one that was
- * cut goes on from it, and that of a whole one serves the next.
+ * Manages the buffers in which payloads are reassembled, within a budget (rule 42). The buffer of a
+ * finished transfer is kept for a while: an interrupted transfer can resume from it, and the buffer
+ * of a complete one is reused.
  */
 final class ArrivalMemory {
     private static final long KEPT_NS = 30_000_000_000L;
@@ -16,7 +16,7 @@ final class ArrivalMemory {
     private final ArrayList<Arrival> over = new ArrayList<>();
     private final ArrayList<Arrival> lent = new ArrayList<>();
 
-    /** Of what is under way or lent. */
+    /** Each function's share of the buffers that are being filled or are lent. */
     private final Shares shares = new Shares();
 
     private long bytes;
@@ -25,13 +25,13 @@ final class ArrivalMemory {
         return bytes;
     }
 
-    /** Whatever its length, so that short payloads of a function do not pass its long ones. */
+    /** Ignores the payload's length, so that a function's short payloads don't starve long ones. */
     boolean isWithinShare(final Arrival arrival) {
         return shares.holdsNothing(arrival.slot)
                 || shares.allowsMore(arrival.slot, PayloadLimits.REASSEMBLY - PayloadLimits.WHOLE);
     }
 
-    /** Gives it what has come of the same payload under an earlier placement, if that is here. */
+    /** Resumes from the bytes of the same payload received under an earlier placement, if any. */
     void resume(final Arrival arrival) {
         for (int i = 0; i < over.size(); i++) {
             if (over.get(i).isBeginningOf(arrival) && isWithinShare(arrival)) {
@@ -44,7 +44,7 @@ final class ArrivalMemory {
     }
 
     /**
-     * @return whether it has room for all its payload now.
+     * @return whether a buffer for the whole payload was assigned.
      */
     boolean provide(final Arrival arrival) {
         for (int i = 0; i < over.size(); i++) {
@@ -83,7 +83,7 @@ final class ArrivalMemory {
     }
 
     /**
-     * @return whether memory that was lent is free again.
+     * @return whether any lent buffer was reclaimed.
      */
     boolean collectLoans() {
         final int before = lent.size();

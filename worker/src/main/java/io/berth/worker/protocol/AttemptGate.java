@@ -3,18 +3,18 @@ package io.berth.worker.protocol;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.wire.ResultAttributes;
 
-/** Stands between a run that has an identity and its function. On the worker's thread. */
+/** Decides whether an attempt of an SDK request may run. Called on the worker's thread. */
 public interface AttemptGate {
-    /** Lets everything pass. */
+    /** A gate that admits every attempt. */
     AttemptGate OPEN = new AttemptGate() {};
 
-    /** The cell has welcomed this worker, perhaps again. */
+    /** Called each time the cluster accepts this worker's registration. */
     default void onWelcome(
             final long workerId, final long cellEpoch, final long registrationEpoch) {}
 
     /**
-     * @param roster that the caller knew when the attempt reached it.
-     * @return null: the function is called. Else the run ends at once with this error.
+     * @param roster the version of the worker list that the caller knew when the attempt arrived.
+     * @return null to run the function, or the error with which the run fails immediately.
      */
     default byte[] admit(
             final long token,
@@ -25,10 +25,10 @@ public interface AttemptGate {
         return null;
     }
 
-    /** A run writes to a caller that reads a stream. */
+    /** Called for each part that a run streams to its caller. */
     default void onStreamed(final long token, final byte[] part) {}
 
-    /** The caller of a run is told its end. */
+    /** Called when the outcome of a run is sent to its caller. */
     default void onAnswered(
             final long token,
             final long invocationId,

@@ -1,14 +1,14 @@
 package io.berth.worker.protocol;
 
-/** The newest booking of a slot (rules 44 to 49). Its own deadline is that of its recall. */
+/** The latest booking of a slot (rules 44 to 49). Its deadline is the deadline of its recall. */
 final class Booking extends Timed {
-    /** The names are those of docs/spec/Bookings.tla. */
+    /** The state names match docs/spec/Bookings.tla. */
     enum State {
-        /** Its next run may begin. */
+        /** Further runs may start. */
         OPEN,
-        /** It ends with the run that goes on, unless the recall is withdrawn. */
+        /** The booking ends with the current run, unless the recall is withdrawn. */
         RECALLED,
-        /** No run begins any more. One that has begun may go on. */
+        /** No further run may start; the current one may finish. */
         OVER
     }
 
@@ -16,36 +16,36 @@ final class Booking extends Timed {
     final VerifiedPlacement placement = new VerifiedPlacement();
     State state = State.OVER;
 
-    /** Under which a run has begun here, 0: none. */
+    /** The booking's token once a run has started under it, otherwise 0. */
     long token;
 
-    /** The last run number that began. */
+    /** The number of the last run that started. */
     long lastRun;
 
     long firstRunNs;
     long longestNs;
 
-    /** When its last run ended. */
+    /** When the booking's last run finished. */
     long idleSinceNs;
 
-    /** The token that is recalled, which may have begun nothing yet; 0: none. */
+    /** The recalled token, under which no run may have started yet; 0 if there is none. */
     long recalledToken;
 
     long turnNs;
     boolean isTurnOver;
 
-    // since the last BookingUse
+    // usage since the last BookingUse message
     boolean isUntold;
     int runs;
     long busyNs;
 
-    /** Time for which its ended runs have occupied the slot, with their handovers. */
+    /** The time for which finished runs have occupied the slot, including handovers. */
     long occupiedNs;
 
     /** The occupied time at the end of the previous round of samples. */
     long occupiedAtRoundNs;
 
-    /** Its place in the list of those that are not over. */
+    /** The index of this booking in the list of open bookings. */
     int openIndex;
 
     Booking(final RunSlot slot) {
@@ -56,7 +56,7 @@ final class Booking extends Timed {
         return slot.runningToken == token;
     }
 
-    /** Whether its last word was given. */
+    /** Whether the booking has ended and its final event has been issued. */
     boolean isOver() {
         return state == State.OVER && slot.runningToken != token;
     }

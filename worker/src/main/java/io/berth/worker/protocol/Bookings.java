@@ -9,20 +9,20 @@ import io.berth.wire.CpuLoad;
 import java.util.ArrayList;
 
 /**
- * When bookings end, and the worker's last word of each (rules 47 and 48). A booking never ends
- * during a run.
+ * Decides when bookings end and issues the final event ("last word") for each (rules 47 and 48). A
+ * booking never ends during a run.
  */
 final class Bookings {
-    /** A booking without a run for so long ends. */
+    /** A booking ends after it has been idle for this long. */
     static final long IDLE_NS = 1_000_000_000L;
 
-    /** A recalled booking that still runs after this is told. */
+    /** A recalled booking that is still running after this time is reported to the balancer. */
     private static final long RUNS_NS = 5_000_000L;
 
-    /** Idleness and age are looked at so often. */
+    /** The interval between checks for idle or old bookings. */
     private static final long LOOK_NS = 100_000_000L;
 
-    /** No turn is longer, so that times can be added. */
+    /** Caps a booking's turn (its time before a recall applies), so that sums can't overflow. */
     private static final long LONGEST_TURN_NS = 60 * IDLE_NS;
 
     private final Registration registration;
@@ -30,7 +30,7 @@ final class Bookings {
     private final HeldSandboxes table;
     private final UseSender use;
 
-    /** Those that have begun a run and have not had their last word. */
+    /** Bookings that have started a run and have not issued their final event. */
     private final ArrayList<Booking> open;
 
     private final LoadTracker load;
@@ -52,7 +52,7 @@ final class Bookings {
         this.open = load.bookings;
     }
 
-    /** A new leader may not have heard of any. */
+    /** Reports all open bookings again, because a new leader may not know of them. */
     void tellAll() {
         for (int i = 0, size = open.size(); i < size; i++) {
             use.add(open.get(i));
@@ -62,7 +62,7 @@ final class Bookings {
 
     // ---- runs
 
-    /** A run begins under the booking of its slot. */
+    /** Records that a run has started under the slot's booking. */
     void began(final long nowNs, final RunSlot slot, final RunDecoder run) {
         final Booking booking = slot.booking;
         if (booking.token != run.token()) {
@@ -83,7 +83,8 @@ final class Bookings {
         booking.occupiedAtRoundNs = 0;
         load.bookingChanged(booking);
         booking.longestNs = BookingMark.durationNs(run.payloadLength());
-        lookedNs = open.isEmpty() ? nowNs : lookedNs; // the clock may count from anywhere
+        lookedNs = open.isEmpty() ? nowNs : lookedNs; // 0 is no valid default: the clock's origin
+        // is arbitrary
         booking.openIndex = open.size();
         open.add(booking);
         registration.counts.bookingsHeld++;
@@ -95,7 +96,7 @@ final class Bookings {
         }
     }
 
-    /** The run under the booking of the slot has ended, and the slot is free of it. */
+    /** Records that the booking's run has finished and has released the slot. */
     void runEnded(final long nowNs, final Booking booking, final RunEnd end, final long ranNs) {
         booking.idleSinceNs = nowNs;
         registration.counts.bookingsRunning--;
@@ -111,9 +112,9 @@ final class Bookings {
         }
     }
 
-    // ---- ends
+    // ---- ending bookings
 
-    /** For good: at once, or with the run that goes on. */
+    /** Ends the booking permanently: now if it is idle, otherwise when its run finishes. */
     void end(final Booking booking) {
         if (booking.state == Booking.State.OVER) {
             return;
@@ -140,7 +141,7 @@ final class Bookings {
 
     // ---- commands
 
-    /** Ends the booking when its turn is over, which begins with its first run. */
+    /** Ends the booking once its turn, measured from its first run, has elapsed. */
     void recall(
             final long nowNs,
             final long sandboxId,
@@ -156,7 +157,7 @@ final class Bookings {
         final Booking booking = slot.booking;
         final boolean hasBegun = booking.token == token;
         if (hasBegun ? booking.isOver() : token <= slot.lastToken) {
-            return; // its last word was given
+            return; // its final event has already been issued
         }
         booking.recalledToken = token;
         booking.turnNs = Math.max(0, Math.min(turnNs, LONGEST_TURN_NS));
@@ -165,7 +166,7 @@ final class Bookings {
         poll(nowNs);
     }
 
-    /** Withdraws the recall. What has ended or refused a run stays as it is. */
+    /** Withdraws a recall. A booking that has already ended or refused a run stays ended. */
     void keep(final long sandboxId, final int sandboxSlot, final long token) {
         final RunSlot slot = table.slot(sandboxId, sandboxSlot);
         if (slot == null || slot.booking.recalledToken != token) {
@@ -177,7 +178,7 @@ final class Bookings {
         }
     }
 
-    /** Refuses every token of the slot up to this one, of which nothing has begun. */
+    /** Revokes all of the slot's tokens up to this one, under which no run has started. */
     void revoke(final long sandboxId, final int sandboxSlot, final RunSlot slot, final long token) {
         if (slot != null) {
             slot.lastToken = token;
@@ -187,7 +188,7 @@ final class Bookings {
         events.add(WorkerEventKind.REVOKED, sandboxId, sandboxSlot, token, 0, RefuseReason.NONE);
     }
 
-    /** Ends the booking of the slot if its token is up to this one. */
+    /** Ends the slot's booking if its token is not higher than the given one. */
     void endUpTo(final RunSlot slot, final long token) {
         if (slot.booking.token <= token) {
             end(slot.booking);
@@ -199,7 +200,7 @@ final class Bookings {
         recalls.clear(booking);
     }
 
-    // ---- time
+    // ---- timers
 
     long untilDueNs(final long nowNs, final long mostNs) {
         return recalls.untilDueNs(nowNs, open.isEmpty() ? mostNs : Math.min(mostNs, LOOK_NS));
@@ -225,7 +226,7 @@ final class Bookings {
             booking.recalledToken = 0;
             slot.arrival.isRevoked = true;
             event(WorkerEventKind.BOOKING_RUNS, slot, token, 0);
-        } else if (booking.token != token) { // its first run has not come
+        } else if (booking.token != token) { // its first run never arrived
             booking.recalledToken = 0;
             if (token > slot.lastToken) {
                 revoke(slot.sandbox.id, slot.index, slot, token);
@@ -243,7 +244,7 @@ final class Bookings {
         }
     }
 
-    /** Ends what is idle or old, but only while a leader could give the slot to another. */
+    /** Ends idle or old bookings, but only while there is a leader to reassign their slots. */
     private void look(final long nowNs) {
         final boolean hearsLeader = registration.hearsLeader(nowNs);
         registration.wantsLeader = false;

@@ -9,7 +9,7 @@ import io.berth.schemas.payload.RunDecoder;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
-/** Reads what callers say. */
+/** Decodes and dispatches the messages that callers send to the worker. */
 final class CallerMessages {
     private final RunAdmission admission;
     private final ResultStore results;
@@ -28,7 +28,7 @@ final class CallerMessages {
     }
 
     /**
-     * @return whether the message is sound, and one for a worker.
+     * @return whether the message is well formed and of a type that a worker accepts.
      */
     boolean read(
             final long nowNs,

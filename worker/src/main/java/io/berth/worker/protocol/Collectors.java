@@ -4,8 +4,9 @@ import io.berth.wire.PayloadLimits;
 import java.util.ArrayList;
 
 /**
- * Runs that write parts for a caller who takes the result whole. One that gets long is held back
- * until its function has room for the longest result, so that those which go on can always finish.
+ * Bounds the memory of runs that stream to a caller who wants a buffered result. A run with long
+ * output is paused until its function has room for a maximum-size result, so active runs can
+ * finish.
  */
 final class Collectors {
     private final SandboxRuntime runtime;
@@ -36,8 +37,8 @@ final class Collectors {
     }
 
     /**
-     * Results of ended runs count half, and none for more than a whole one: the tails of slow
-     * streams are not to keep others waiting.
+     * Counts undelivered results at half their size, capped at one maximum-size result, so that the
+     * tails of slow streams don't block other runs.
      */
     void onUndelivered(final RunSlot slot, final int moreBytes) {
         final int counted = Math.min(Math.abs(moreBytes), PayloadLimits.WHOLE) / 2;

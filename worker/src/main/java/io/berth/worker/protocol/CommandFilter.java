@@ -5,14 +5,14 @@ import io.berth.schemas.protocol.StopSandboxDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * What of the balancer's messages is for this worker as it is registered now, and which command is
- * the next: terms, numbers and registrations (rules 5, 6 and 19).
+ * Filters the balancer's messages by leadership term, registration and command number, so that only
+ * current commands are applied, in order (rules 5, 6 and 19).
  */
 final class CommandFilter {
     private final Registration registration;
     private final Resync resync;
 
-    /** All commands begin with the same fields, and but for the number all that is said here. */
+    /** Decodes the leading fields that all commands share; other messages lack only the number. */
     private final StopSandboxDecoder head = new StopSandboxDecoder();
 
     CommandFilter(final Registration registration, final Resync resync) {
@@ -21,7 +21,7 @@ final class CommandFilter {
     }
 
     /**
-     * @return whether the message is of a leader that is believed, and for this registration.
+     * @return whether the message is from the current leader and for this registration.
      */
     boolean ofRegistration(final long nowNs, final DirectBuffer buffer, final int offset) {
         head.wrap(
@@ -43,9 +43,9 @@ final class CommandFilter {
     }
 
     /**
-     * Commands apply in number order; a repeat is confirmed again, a gap is asked for (rule 19).
+     * Enforces command order: acknowledges a duplicate again and requests missing ones (rule 19).
      *
-     * @return whether the command is to be applied now.
+     * @return whether the command must be applied now.
      */
     boolean isNextCommand(final long nowNs, final DirectBuffer buffer, final int offset) {
         if (!ofRegistration(nowNs, buffer, offset)) {

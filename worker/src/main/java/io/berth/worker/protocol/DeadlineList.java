@@ -3,8 +3,8 @@ package io.berth.worker.protocol;
 import java.util.ArrayList;
 
 /**
- * Deadlines, unordered, with a lower bound of the next one: the list is looked through only when
- * that bound has passed. Deadlines are long against the time between polls, so that this is rare.
+ * An unsorted list of deadlines that is scanned only when a lower bound on the earliest has passed.
+ * Scans are rare, because deadlines are long compared with the poll interval.
  */
 final class DeadlineList {
     private final ArrayList<Timed> entries = new ArrayList<>();
@@ -35,14 +35,14 @@ final class DeadlineList {
     }
 
     /**
-     * @return time until the next deadline or less, at most this; 0: it may have passed.
+     * @return a lower bound on the time until the next deadline, at most {@code mostNs}.
      */
     long untilDueNs(final long nowNs, final long mostNs) {
         return entries.isEmpty() ? mostNs : Math.max(0, Math.min(mostNs, nextNs - nowNs));
     }
 
     /**
-     * @return one entry whose deadline has passed, taken off the list, or null.
+     * @return an expired entry, now removed from the list, or null if there is none.
      */
     Timed takeDue(final long nowNs) {
         if (entries.isEmpty() || nowNs - nextNs < 0) {

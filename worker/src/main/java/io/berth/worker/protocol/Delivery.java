@@ -2,7 +2,7 @@ package io.berth.worker.protocol;
 
 import io.berth.wire.SendWindow;
 
-/** Bytes of a result that its caller has yet to confirm. It may outlast its run (rule 43). */
+/** The bytes of a result that the caller has not acknowledged. May outlive its run (rule 43). */
 final class Delivery {
     final RunSlot slot;
     final long token;
@@ -16,26 +16,26 @@ final class Delivery {
     long replyTo;
     boolean isOfferDue;
 
-    /** The way by which the last credit came, if {@link #isAskedFor}. */
+    /** The connection on which the last credit arrived; valid if {@link #isAskedFor}. */
     long chunksTo;
 
     boolean isAskedFor;
     long heardNs;
 
-    /** The end that follows the last byte; null: the run goes on. */
+    /** The outcome to send after the last byte, or null while the run is active. */
     KeptResult end;
 
     byte[] bytes = KeptResult.EMPTY;
 
-    /** Position in the result of the first of {@link #bytes}. */
+    /** The offset of {@code bytes[0]} within the whole result. */
     int base;
 
     int length;
 
-    /** Bytes for which its run is held back by {@link Collectors}. */
+    /** Bytes that {@link Collectors} has not yet acknowledged to the run, which pauses it. */
     int untaken;
 
-    /** Of the run that goes on in the slot. */
+    /** Creates the delivery for the slot's current run. */
     Delivery(final RunSlot slot) {
         this.slot = slot;
         token = slot.runningToken;

@@ -5,17 +5,17 @@ import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.schemas.protocol.WorkerGoodbyeEncoder;
 
 /**
- * The way out, for a graceful stop and for a worker with too many stuck sandboxes: take nothing
- * new, wait for what runs, stop the rest, tell the balancer, halt. Every step is bounded.
+ * The shutdown sequence for a graceful stop or too many stuck sandboxes: refuse new work, wait for
+ * runs, stop the sandboxes, notify the balancer, halt. Every step has a timeout.
  */
 final class DrainPlan {
     /**
-     * Placements on their way when the drain began are still refused for this long, not met by
+     * The minimum drain time, so that placements already in flight get a refusal instead of
      * silence.
      */
     private static final long LINGER_NS = 300_000_000L;
 
-    /** Bound of the steps after the runs. */
+    /** The timeout of each step after the wait for runs. */
     private static final long STEP_NS = 2_000_000_000L;
 
     private enum Step {
@@ -60,7 +60,7 @@ final class DrainPlan {
         enter(nowNs, Step.WAITING);
     }
 
-    /** A new incarnation would not know that this worker takes nothing new. */
+    /** Announces the drain again, because the balancer treats a new incarnation as a new worker. */
     void repeatEvent() {
         if (step != Step.NONE && step != Step.DONE) {
             events.add(WorkerEventKind.DRAINING, 0, 0, 0, 0, RefuseReason.NONE);
@@ -101,7 +101,7 @@ final class DrainPlan {
         }
     }
 
-    /** Cut off with a run that does not end: a drain under way is over, too. */
+    /** Halts a worker that has lost its lease and has a stuck run, even during a drain. */
     void haltStuck() {
         halt(step == Step.NONE ? HaltReason.STUCK_WITHOUT_LEASE : reason);
     }
@@ -112,7 +112,7 @@ final class DrainPlan {
         registration.output.halt(haltReason);
     }
 
-    /** Only one that holds nothing any more says goodbye. */
+    /** Sends WorkerGoodbye, but only if the worker is registered and holds no sandbox. */
     private boolean sayGoodbye() {
         if (registration.state != RegistrationState.REGISTERED || table.size() > 0) {
             return true;

@@ -5,11 +5,11 @@ import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.schemas.protocol.WorkerEventsEncoder;
 
 /**
- * The word of the worker, in number order (rule 18): numbered from 1 in an incarnation, kept until
- * acknowledged, sent at once when few and gathered up to 32 a message when they come fast.
+ * Sends the worker's events to the balancer in order (rule 18). Events are numbered from 1 in each
+ * incarnation, kept until acknowledged, and batched up to 32 per message under load.
  */
 final class EventSender {
-    /** One that is not acknowledged. */
+    /** An unacknowledged event. */
     private static final class Event {
         private WorkerEventKind kind;
         private long sandboxId;
@@ -19,18 +19,18 @@ final class EventSender {
         private RefuseReason reason;
     }
 
-    /** Most events in one message. */
+    /** The maximum number of events in one message. */
     private static final int MAX_EVENTS = 32;
 
     private static final int INITIAL_CAPACITY = 256;
 
-    /** Most events sent and not acknowledged. */
+    /** The maximum number of sent but unacknowledged events. */
     private static final int WINDOW = 1024;
 
     private final Registration registration;
     private final WorkerEventsEncoder message = new WorkerEventsEncoder();
 
-    /** By number, a power of two. */
+    /** A ring indexed by event number; its length is a power of two. */
     private Event[] events = new Event[INITIAL_CAPACITY];
 
     private long acknowledged;
@@ -58,8 +58,8 @@ final class EventSender {
     }
 
     /**
-     * Numbers one event. What is told to a balancer that has declared this incarnation dead matters
-     * to nobody.
+     * Queues an event. It is dropped if the balancer has declared this incarnation dead, as nobody
+     * needs it then.
      */
     void add(
             final WorkerEventKind kind,
@@ -88,8 +88,8 @@ final class EventSender {
     }
 
     /**
-     * @return false when the balancer shows a number that this worker cannot have sent, or has
-     *     forgotten.
+     * @return false if the balancer's event number is one that this worker never sent or has
+     *     already discarded.
      */
     boolean resume(final long nowNs, final long lastEventApplied) {
         if (lastEventApplied < acknowledged || lastEventApplied > lastAdded) {
@@ -101,8 +101,8 @@ final class EventSender {
     }
 
     /**
-     * @param number of the answered message.
-     * @param lastEventInMessage that the answered message carried, 0: none.
+     * @param number the number of the acknowledged message.
+     * @param lastEventInMessage the last event in that message, or 0 if it had none.
      */
     void acknowledge(
             final long nowNs,
@@ -119,11 +119,11 @@ final class EventSender {
             progressNs = nowNs;
         }
         if (lastEventInMessage > lastEventApplied && number >= rewoundAtNumber) {
-            rewind(nowNs); // that message came after a gap and was dropped
+            rewind(nowNs); // the balancer dropped that message after a gap
         }
     }
 
-    /** Sends again from the first event that is not acknowledged. */
+    /** Resends from the first unacknowledged event. */
     void rewind(final long nowNs) {
         registration.counts.eventsResent += lastSent - Math.min(lastSent, acknowledged);
         lastSent = acknowledged;
@@ -132,7 +132,7 @@ final class EventSender {
         sentBefore = false;
     }
 
-    /** A new incarnation numbers from 1. */
+    /** Restarts the numbering at 1 for a new incarnation. */
     void reset() {
         acknowledged = 0;
         lastAdded = 0;

@@ -1,16 +1,16 @@
 package io.berth.worker.protocol;
 
-/** Why a worker's process has to end. */
+/** Why a worker's process must exit. */
 public enum HaltReason {
     /** A graceful stop is complete. */
     STOPPED(0, "stopped"),
-    /** Too many sandboxes hold a run that does not end. */
+    /** Too many sandboxes hold a run that cannot be stopped. */
     TOO_MANY_STUCK(6, "too many stuck sandboxes"),
-    /** Declared dead, and something that it held cannot be stopped. */
+    /** The worker was declared dead and cannot stop one of its sandboxes. */
     STUCK_AFTER_DEATH(4, "declared dead while holding a run that cannot be stopped"),
-    /** Cut off from the balancer, with a run that does not end: its slot may be freed. */
+    /** The lease expired while a run is stuck, so the balancer may reassign that run's slot. */
     STUCK_WITHOUT_LEASE(7, "without a lease while holding a run that cannot be stopped"),
-    /** The balancer refuses this worker for good. */
+    /** The balancer has rejected this worker permanently. */
     REJECTED(5, "the cluster rejects this worker");
 
     private final int exitCode;
@@ -29,7 +29,7 @@ public enum HaltReason {
     }
 
     /**
-     * @return one line for people.
+     * @return a one-line description for the log.
      */
     public String text() {
         return text;

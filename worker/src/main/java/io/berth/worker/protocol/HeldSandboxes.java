@@ -3,7 +3,7 @@ package io.berth.worker.protocol;
 import java.util.ArrayList;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** The sandboxes of a worker, by id, and in an order that depends only on what happened. */
+/** A worker's sandboxes, indexed by id and iterable in a deterministic order. */
 final class HeldSandboxes {
     private final Long2ObjectHashMap<Sandbox> byId = new Long2ObjectHashMap<>();
     private final ArrayList<Sandbox> all = new ArrayList<>();

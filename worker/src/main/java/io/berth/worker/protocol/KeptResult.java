@@ -3,7 +3,7 @@ package io.berth.worker.protocol;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.wire.ResultAttributes;
 
-/** The result of a run, kept until it is acknowledged, too old, or too much (rule 43). */
+/** A run's result, kept until it is acknowledged, expires or exceeds the budget (rule 43). */
 final class KeptResult {
     static final byte[] EMPTY = new byte[0];
 
@@ -22,16 +22,16 @@ final class KeptResult {
 
     ResultAttributes attributes = ResultAttributes.NONE;
 
-    /** Bytes that go in chunks before this end. */
+    /** The number of bytes that are sent in chunks before this outcome. */
     int transferLength;
 
-    /** Of those chunks; null: the caller has them all. */
+    /** The chunked transfer, or null once the caller has all chunks. */
     Delivery delivery;
 
     long expiresNs;
     boolean unsent;
 
-    /** Waits to be sent again, or waited before it was dropped. */
+    /** Whether it is in the resend queue, where it may remain after it has been dropped. */
     boolean queued;
 
     KeptResult older;

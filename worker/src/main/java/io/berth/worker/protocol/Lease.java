@@ -1,14 +1,14 @@
 package io.berth.worker.protocol;
 
 /**
- * The lease on the worker's own clock (rule 24). It runs from the send time of the newest message
- * that was answered; the numbers of recent messages and their send times are remembered for that.
+ * The worker's lease, measured on its own clock (rule 24). It runs from the send time of the latest
+ * acknowledged message, so the send times of recent messages are kept.
  */
 final class Lease {
-    /** Messages remembered; an answer to an older one renews nothing. */
+    /** The number of send times kept. Acknowledging an older message does not renew the lease. */
     private static final int RING = 1024;
 
-    /** No cell has a smaller {@code timeoutMarginNs}. */
+    /** The smallest {@code timeoutMarginNs} that a cluster can have. */
     private static final long MARGIN_NS = 1_000_000_000L;
 
     private final long[] sentNs = new long[RING];
@@ -16,7 +16,7 @@ final class Lease {
     private long lastNumber;
     private long durationNs;
 
-    /** The long lease (rule 51), and the send time that it runs from; 0: none. */
+    /** The duration of the long lease (rule 51), or 0 if there is none, and its start time. */
     private long longNs;
 
     private long longSendNs;
@@ -26,29 +26,29 @@ final class Lease {
     private boolean held;
     private boolean over;
 
-    /** Whether runs may begin. */
+    /** Whether runs may start. */
     boolean isValid(final long nowNs) {
         return isFresh(nowNs) || held && longNs > 0 && nowNs - longSendNs < longNs;
     }
 
-    /** Pulses and sessions go by the lease of the Welcome alone. */
+    /** Whether the normal lease is valid. Pulses and reconnection ignore the long lease. */
     private boolean isFresh(final long nowNs) {
         return held && nowNs - answeredSendNs < durationNs;
     }
 
     /**
-     * It is over for longer than the shortest margin that slots of a lost worker stay counted
-     * beyond their time limit: a run that does not end by then may be beyond its limit's count.
+     * Whether the lease expired more than the margin ago. The balancer counts a lost worker's slots
+     * only for that margin beyond their timeout, so a run could now exceed a concurrency limit.
      */
     boolean isLongOver(final long nowNs) {
         return held && !isValid(nowNs - MARGIN_NS);
     }
 
     /**
-     * Whether it has run out and a third of it has passed since without an answer. By then the
-     * balancer has given the session up, and may be unable to say so: another one is sought while
-     * the grace lasts. Counted from when this was first asked, so that a worker that stood still
-     * tries the session that it has.
+     * Whether the lease has been expired for a third of its duration. By then the balancer has
+     * dropped the session, perhaps without notice, so the worker seeks a new one during the grace
+     * period. The time counts from when the expiry was first noticed, so that a worker that was
+     * paused tries its existing session first.
      */
     boolean isForsaken(final long nowNs) {
         if (isFresh(nowNs)) {
@@ -62,7 +62,7 @@ final class Lease {
         return nowNs - overSinceNs >= durationNs / 3;
     }
 
-    /** Nothing was answered for a third of the lease, and the last try is half of that ago. */
+    /** True after a third of the lease without a response and a sixth without a send. */
     boolean wantsPulse(final long nowNs) {
         return nowNs - answeredSendNs >= durationNs / 3 && nowNs - lastSendNs >= durationNs / 6;
     }
@@ -77,8 +77,8 @@ final class Lease {
     }
 
     /**
-     * @return time until it may {@link #wantsPulse want a pulse}, and before which nothing else can
-     *     be wrong with it; not above 0: at any moment.
+     * @return the time until a {@link #wantsPulse pulse} may be due, before which the lease needs
+     *     no attention; 0 or less if it may be due now.
      */
     long untilPulseNs(final long nowNs) {
         return held ? answeredSendNs + durationNs / 3 - nowNs : 0;
@@ -96,7 +96,7 @@ final class Lease {
         return lastNumber + 1;
     }
 
-    /** The message with {@link #nextNumber()} was sent. */
+    /** Records that the message numbered {@link #nextNumber()} was sent. */
     void sent(final long nowNs, final long lastEventInMessage) {
         lastNumber++;
         final int index = (int) (lastNumber & (RING - 1));
@@ -105,13 +105,13 @@ final class Lease {
         lastSendNs = nowNs;
     }
 
-    /** A Hello first sent at the given time was welcomed. */
+    /** Starts the lease from the time at which the accepted Hello was first sent. */
     void granted(final long helloSentNs, final long leaseNs) {
         if (!held || helloSentNs - answeredSendNs > 0) {
             answeredSendNs = helloSentNs;
         }
         if (lastNumber == 0) {
-            lastSendNs = helloSentNs; // The clock may count from anywhere.
+            lastSendNs = helloSentNs; // The clock's origin is arbitrary.
         }
         durationNs = leaseNs;
         held = true;
@@ -119,7 +119,7 @@ final class Lease {
     }
 
     /**
-     * @return whether the number is one that was sent, recently enough to be known.
+     * @return whether the number belongs to a recently sent message.
      */
     boolean answered(final long number) {
         if (!isKnown(number)) {
@@ -132,7 +132,7 @@ final class Lease {
         return true;
     }
 
-    /** The message with this number has earned a long lease. */
+    /** Starts a long lease from the send time of the message with this number. */
     void grantedLong(final long number, final long leaseNs) {
         if (isKnown(number)) {
             longSendNs = sentNs[(int) (number & (RING - 1))];
@@ -141,13 +141,13 @@ final class Lease {
     }
 
     /**
-     * @return the last event in the message with a known number, 0: it carried none.
+     * @return the last event in the given recent message, or 0 if it had none.
      */
     long lastEventIn(final long number) {
         return lastEvent[(int) (number & (RING - 1))];
     }
 
-    /** Declared dead: nothing may begin any more. */
+    /** Ends the lease because the worker was declared dead. No run may start afterwards. */
     void end() {
         held = false;
         longNs = 0;

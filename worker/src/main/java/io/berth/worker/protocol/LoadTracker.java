@@ -16,7 +16,7 @@ final class LoadTracker implements LoadListener {
 
     private record Key(long functionId, int version) {}
 
-    /** What the worker may use; 0 until the first round of samples. */
+    /** The CPU that the worker may use; 0 until the first round of samples. */
     int cores;
 
     int available;
@@ -24,7 +24,7 @@ final class LoadTracker implements LoadListener {
     int speed;
     boolean isFaulty;
 
-    /** What runs under bookings needed in the last round. */
+    /** The CPU that booked runs needed in the last round. */
     long bookedDemand;
 
     /** Rounds of samples so far. */
@@ -55,7 +55,7 @@ final class LoadTracker implements LoadListener {
         this.table = table;
     }
 
-    /** What the calls and starts on this worker need now. */
+    /** The CPU that the calls and starts on this worker need now. */
     long demand() {
         return runningDemand + startDemand;
     }
@@ -69,8 +69,8 @@ final class LoadTracker implements LoadListener {
     }
 
     /**
-     * The load was reported, with the first unreported functions. These move to the end of the
-     * list, so that the others have their turn.
+     * Marks the first unreported functions as reported and moves them to the end of the list, so
+     * that the next report covers the others.
      */
     void reported(final int mostFunctions) {
         haveBookingsChanged = false;
@@ -238,7 +238,7 @@ final class LoadTracker implements LoadListener {
     private int fraction(final long durationNs, final long nowNs, final long sinceNs) {
         final long spanNs = Math.min(nowNs - roundNs, nowNs - sinceNs);
         if (durationNs < 0) {
-            return 0; // A counter of the meter has gone back.
+            return 0; // A CPU time counter has decreased.
         }
         return durationNs >= spanNs ? ONE : (int) (durationNs * ONE / spanNs);
     }

@@ -3,14 +3,14 @@ package io.berth.worker.protocol;
 import java.util.Arrays;
 
 /**
- * A large payload in memory that the worker wants back. A new array for each transfer would live
- * long enough to be moved by the collector, and such pauses are those of every small call. A copy
- * is made on the thread of the sandbox, and dies young.
+ * Lends a reusable buffer with a large payload to a sandbox. A new array per transfer would live
+ * long enough for the garbage collector to copy it, and those pauses would delay every small call.
+ * A copy made on the sandbox's thread is short-lived.
  */
 public final class PayloadLoan {
     private final int length;
 
-    /** Null: they are given back. */
+    /** The buffer, or null once it has been returned. */
     private volatile byte[] bytes;
 
     private volatile boolean isOpen;
@@ -20,7 +20,7 @@ public final class PayloadLoan {
         this.length = length;
     }
 
-    /** The payload to keep. Once at most, on any thread. */
+    /** Copies the payload and returns the buffer. Call at most once, on any thread. */
     public byte[] take() {
         final byte[] copy = Arrays.copyOf(bytes, length);
         giveBack();
@@ -28,8 +28,8 @@ public final class PayloadLoan {
     }
 
     /**
-     * In place of {@link #take}: the array that it starts, until {@link #giveBack}, which must
-     * follow.
+     * Gives access to the buffer without a copy; the payload starts at index 0. The caller must
+     * call {@link #giveBack} afterwards.
      */
     public byte[] open() {
         isOpen = true;

@@ -11,12 +11,12 @@ import java.util.function.LongSupplier;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Payloads that come in chunks (rule 42). Nothing is decided here: a whole one goes through {@link
- * RunAdmission} as if it had just come in one message. All that a moving transfer does to its slot
- * is to delay a revoke, as a slow network might.
+ * Receives chunked payloads (rule 42). A complete payload goes through {@link RunAdmission} as if
+ * it had arrived in one message. The only effect of an active transfer on its slot is to delay a
+ * revocation, as a slow network could.
  */
 final class PayloadReceiver {
-    /** When memory was lacking it is looked for again after this, or when a transfer is over. */
+    /** A failed allocation is retried after this time, or as soon as a transfer finishes. */
     private static final long RETRY_NS = 500_000_000L;
 
     private final Registration registration;
@@ -54,12 +54,16 @@ final class PayloadReceiver {
         return underWay.isEmpty();
     }
 
-    /** Whether a credit waits for the transport. */
+    /** Whether a flow control credit is blocked by back pressure. */
     boolean isPressed() {
         return isPressed;
     }
 
-    /** The run would begin if its payload were here. @return its transfer, new or under way. */
+    /**
+     * Opens the transfer for an admitted run that lacks only its payload.
+     *
+     * @return the new or existing transfer.
+     */
     Arrival open(
             final long nowNs,
             final long replyTo,
@@ -78,7 +82,7 @@ final class PayloadReceiver {
             byId.put(id, slot.arrival);
             memory.resume(slot.arrival);
             allow(nowNs);
-            slot.arrival.window.creditDue(false); // the answer says it
+            slot.arrival.window.creditDue(false); // the response carries this credit
         }
         slot.arrival.replyTo = replyTo;
         return slot.arrival;
@@ -100,7 +104,7 @@ final class PayloadReceiver {
             arrival.bytes.putBytes(
                     at, chunk.buffer(), TransferCodec.offsetOfLast(fresh, chunk), fresh);
         }
-        if (fresh > 0 || arrival.bytes == null) { // to wait for memory is not to stand still
+        if (fresh > 0 || arrival.bytes == null) { // waiting for memory does not count as a stall
             arrival.movedNs = nowNs;
         }
         if (arrival.isWhole()) {
@@ -108,12 +112,12 @@ final class PayloadReceiver {
             inputOf(arrival).transferred(arrival.bytes);
             admission.onRun(nowNs, arrival.replyTo, arrival.run, input);
             arrival.loan = input.loan;
-            inputOf(arrival); // lets go of the payload
+            inputOf(arrival); // drops the reference to the payload
             leave(arrival);
         }
     }
 
-    /** Whatever is on its way to the slot is not wanted any more. */
+    /** Aborts the transfer to this slot, if there is one. */
     void end(final RunSlot slot) {
         final Arrival arrival = slot.arrival;
         if (arrival != null) {
@@ -122,7 +126,7 @@ final class PayloadReceiver {
         }
     }
 
-    /** Revokes the token, at once or when its transfer is over. */
+    /** Revokes the token immediately, or when its active transfer finishes. */
     void revoke(final long sandboxId, final int sandboxSlot, final long token) {
         final RunSlot slot = table.slot(sandboxId, sandboxSlot);
         if (slot != null && slot.isReceiving(token)) {
@@ -155,9 +159,7 @@ final class PayloadReceiver {
         return work;
     }
 
-    /**
-     * Memory goes to those that wait for it in the order in which they came, within their shares.
-     */
+    /** Assigns buffers to waiting transfers in arrival order, within each function's share. */
     private void allow(final long nowNs) {
         isFull &= !memory.collectLoans() && nowNs - fullNs < RETRY_NS;
         for (int i = 0; i < underWay.size(); i++) {
@@ -176,7 +178,7 @@ final class PayloadReceiver {
     private void expire(final long nowNs, final Arrival arrival) {
         arrival.isRevoked = true;
         end(arrival.slot);
-        if (isHere(arrival.slot)) { // its caller is refused without having to ask
+        if (isHere(arrival.slot)) { // sends the refusal without waiting for a retry
             admission.onRun(nowNs, arrival.replyTo, arrival.run, inputOf(arrival));
         }
     }

@@ -27,7 +27,7 @@ final class PulseSender {
     /** A busy worker repeats its load this often, which corrects the balancer's estimates. */
     private static final long REFRESH_NS = 1_000_000_000L;
 
-    /** The same for functions, of which other workers may have reported something else. */
+    /** The refresh interval for function estimates, which other workers may have overwritten. */
     private static final long FUNCTION_REFRESH_NS = 2 * REFRESH_NS;
 
     private final Registration registration;
@@ -36,13 +36,13 @@ final class PulseSender {
     private final WorkerPulseEncoder pulse = new WorkerPulseEncoder();
     private final Downgrade downgrade = new Downgrade(StructureCheck.protocol());
 
-    /** Whether the feature level in force lets the log take load reports. */
+    /** Whether the cluster's feature level allows load reports. */
     private boolean isWanted;
 
-    /** Whether the balancer may lack the load of this registration altogether. */
+    /** Whether the balancer may have no load report for this registration yet. */
     private boolean isUnknown = true;
 
-    /** The pulse with the last report, until it is acknowledged; else 0. */
+    /** The number of the unacknowledged pulse with the last report, or 0. */
     private long unconfirmedPulse;
 
     private long seenRounds;
@@ -198,7 +198,7 @@ final class PulseSender {
         sentSpeed = load.speed;
         sentBookedDemand = load.bookedDemand;
         sentFaulty = load.isFaulty;
-        // The balancer moves bookings when it hears of their runs, which should not wait a second.
+        // Report bookings as soon as the worker is overloaded, so the balancer can move them.
         final boolean isOverloaded = load.bookedDemand > load.available;
         if (isOverloaded && !wasOverloaded) {
             use.request();

@@ -5,16 +5,14 @@ import io.berth.schemas.protocol.WorkerHelloEncoder;
 import java.util.function.LongSupplier;
 
 /**
- * Says Hello until it is answered: the same nonce on one session, so that repeating is free (rule
- * 4), with a growing pause; a new nonce for a new session or after a refusal.
+ * Sends Hello with backoff until the balancer responds. Retries reuse the nonce, which makes them
+ * idempotent (rule 4); a new session or a rejection gets a new nonce.
  */
 final class Registrar {
     private static final long FIRST_PAUSE_NS = 200_000_000L;
     private static final long LONGEST_PAUSE_NS = 2_000_000_000L;
 
-    /**
-     * The lease counts from the first sending of a nonce, so that an old one would grant little.
-     */
+    /** A nonce is replaced at this age, because the lease counts from its first transmission. */
     private static final long NONCE_AGE_NS = 800_000_000L;
 
     private final Registration registration;
@@ -38,7 +36,7 @@ final class Registrar {
         offersRuntimes = !registration.settings.labelsWithRuntimes().isEmpty();
     }
 
-    /** Labels that nobody has set are not to keep a worker out. */
+    /** Drops the automatic runtime labels if they are what keeps the worker from registering. */
     void rejected(final RejectReason reason) {
         offersRuntimes &= reason != RejectReason.TOO_MANY_LABELS;
     }
@@ -52,7 +50,7 @@ final class Registrar {
     }
 
     /**
-     * @return whether this answers the Hello that is out.
+     * @return whether the nonce matches the outstanding Hello.
      */
     boolean isAnswer(final long answeredHigh, final long answeredLow) {
         return registration.state == RegistrationState.GREETING
@@ -62,8 +60,8 @@ final class Registrar {
     }
 
     /**
-     * @return the safe beginning of the lease: any of the equal Hellos may be the one that was
-     *     answered.
+     * @return the safe start of the lease: the response may be to the first of the identical
+     *     Hellos.
      */
     long firstSentNs() {
         return firstSentNs;

@@ -5,9 +5,9 @@ import io.berth.schemas.protocol.WorkerWelcomeDecoder;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** What all parts of the protocol know of this worker's place with the balancer. */
+/** The worker's registration with the balancer: state shared by all parts of the protocol. */
 final class Registration {
-    /** An idle worker asks the leader more often than this, however long its lease is raised. */
+    /** An idle worker contacts the leader more often than this, even with a longer lease. */
     private static final long HEARD_NS = 1_000_000_000L;
 
     final WorkerSettings settings;
@@ -16,7 +16,7 @@ final class Registration {
     final WorkerCounts counts = new WorkerCounts();
     final Lease lease = new Lease();
 
-    /** Each message to the balancer is made here, and sent before the next one. */
+    /** The shared buffer for messages to the balancer; each is sent before the next is encoded. */
     final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
 
     final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -30,15 +30,15 @@ final class Registration {
     long lastCommandApplied;
     long highestTokenSeen;
 
-    /** A command was applied, or repeated, that no message has confirmed yet. */
+    /** Whether a new or duplicate command has yet to be acknowledged. */
     boolean confirmDue;
 
     long confirmDueNs;
 
-    /** Takes nothing new. */
+    /** Whether the worker refuses new work. */
     boolean draining;
 
-    /** Something waits for a leader to be heard. */
+    /** Whether a decision is waiting for a response from a leader. */
     boolean wantsLeader;
 
     Registration(
@@ -50,7 +50,11 @@ final class Registration {
         this.observer = observer;
     }
 
-    /** Sends the message in the buffer to the balancer. @return whether it was handed over. */
+    /**
+     * Sends the message in the buffer to the balancer.
+     *
+     * @return whether the transport accepted it.
+     */
     boolean send(final int encodedLength) {
         return output.sendToBalancer(buffer, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
     }
@@ -73,7 +77,7 @@ final class Registration {
     }
 
     /**
-     * @return time until a pulse may be due; not above 0: at any moment.
+     * @return the time until a pulse may be due; 0 or less if it may be due now.
      */
     long untilPulseNs(final long nowNs) {
         return confirmDue || wantsLeader ? 0 : lease.untilPulseNs(nowNs);
@@ -92,7 +96,7 @@ final class Registration {
         }
     }
 
-    /** A message with a number, carrying the last command applied, was sent. */
+    /** Records that a numbered message was sent, which also acknowledges the applied commands. */
     void numberedSent(final long nowNs, final long lastEventInMessage) {
         lease.sent(nowNs, lastEventInMessage);
         confirmDue = false;

@@ -1,6 +1,6 @@
 package io.berth.worker.protocol;
 
-/** Where a worker stands with the balancer. */
+/** The state of a worker's registration with the balancer. */
 public enum RegistrationState {
     /** No cluster session. */
     DISCONNECTED(0),
@@ -8,9 +8,9 @@ public enum RegistrationState {
     GREETING(1),
     /** Welcome received on the current session. */
     REGISTERED(2),
-    /** Declared dead: stops all it holds, then comes back as a new incarnation. */
+    /** Declared dead: the worker stops all sandboxes, then registers as a new incarnation. */
     CLEARING(3),
-    /** Said goodbye, or has to halt. */
+    /** The worker has deregistered or must halt. */
     ENDED(4);
 
     private final int code;

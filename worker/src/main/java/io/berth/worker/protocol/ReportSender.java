@@ -6,8 +6,8 @@ import io.berth.schemas.protocol.WorkerReportEncoder;
 import java.util.ArrayList;
 
 /**
- * Reports of everything that the worker holds (rule 27): copied at one moment, with the numbers of
- * that moment, and sent in chunks as the way allows.
+ * Sends reports of all the worker's slots (rule 27). A report is a snapshot, tagged with the
+ * command and event numbers of that moment, and is sent in chunks as back pressure allows.
  */
 final class ReportSender {
     /** What a slot held at the moment of the report. */
@@ -19,7 +19,7 @@ final class ReportSender {
         private SandboxState state;
     }
 
-    /** Most slots in one chunk (rule 27). */
+    /** The maximum number of slots in one chunk (rule 27). */
     private static final int MAX_SLOTS = 24;
 
     private final Registration registration;
@@ -28,7 +28,7 @@ final class ReportSender {
 
     private final WorkerReportEncoder message = new WorkerReportEncoder();
 
-    /** Those of the newest report, and room for more. */
+    /** The slots of the latest report, followed by spare entries for reuse. */
     private final ArrayList<ReportedSlot> slots = new ArrayList<>();
 
     private int count;
@@ -52,10 +52,7 @@ final class ReportSender {
         wanted = true;
     }
 
-    /**
-     * Registered anew: the interval counts from here; what was being sent belongs to the
-     * registration before.
-     */
+    /** Restarts the report interval and discards any report of the previous registration. */
     void registered(final long nowNs, final boolean resumed) {
         sending = false;
         wanted = resumed;
@@ -67,7 +64,7 @@ final class ReportSender {
         wanted = false;
     }
 
-    /** While a report is on its way no event may be sent: its chunks are contiguous. */
+    /** No event may be sent while this is true, because a report's chunks must be contiguous. */
     boolean isSending() {
         return sending;
     }

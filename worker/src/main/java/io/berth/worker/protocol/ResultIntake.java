@@ -4,7 +4,7 @@ import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import java.util.Arrays;
 
-/** Takes what runs write, within the limit of their caller: to stream it, or to put it together. */
+/** Receives the output of runs, enforces the caller's size limit, and streams or buffers it. */
 final class ResultIntake {
     private final Registration registration;
 
@@ -53,9 +53,9 @@ final class ResultIntake {
     }
 
     /**
-     * The run is over.
+     * Handles a run's final output.
      *
-     * @return its result, or of a stream the last part.
+     * @return the whole result, or the last part of a stream.
      */
     byte[] onLast(final RunSlot slot, final long token, final boolean returned, final byte[] last) {
         if (!runs(slot, token) || slot.cause != RunSlot.Cause.NONE) {
@@ -73,7 +73,7 @@ final class ResultIntake {
             return Arrays.copyOf(rest, Math.min(rest.length, PayloadLimits.INLINE));
         } else if (output.wantsStream) {
             registration.observer.onStreamed(
-                    token, KeptResult.EMPTY); // also if this is its only part
+                    token, KeptResult.EMPTY); // even if this is the only part
         }
         return rest;
     }

@@ -15,17 +15,17 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Results that leave in chunks (rules 42 and 43): streams, and whole ones too long for a message.
- * The end of the run is told only when the caller has confirmed the last byte.
+ * Sends streams and large results in chunks (rules 42 and 43). The run's outcome is sent only after
+ * the caller has acknowledged the last byte.
  */
 final class ResultSender {
-    /** Small messages have their turn after so many chunks. */
+    /** Limits the chunks per poll, so that small messages are not delayed. */
     private static final int CHUNKS_PER_POLL = 2;
 
-    /** Above the budget, a result whose caller was silent for so long makes room. */
+    /** Above the memory budget, a result is dropped if its caller has been silent for this long. */
     private static final long FORSAKEN_NS = 3_000_000_000L;
 
-    /** Above so many budgets even results that are being fetched are dropped. */
+    /** Above this multiple of the budget, even results that are being fetched are dropped. */
     private static final int MAX_BUDGETS = 4;
 
     final Collectors collectors;
@@ -41,7 +41,7 @@ final class ResultSender {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ResultOfferEncoder offer = new ResultOfferEncoder();
 
-    /** Of runs that have ended. One that goes on is held back by its window. */
+    /** Undelivered bytes of finished runs. Active runs are limited by their send windows. */
     private long bytes;
 
     private int turn;
@@ -67,17 +67,17 @@ final class ResultSender {
         return underWay.isEmpty();
     }
 
-    /** Whether more may be ready to leave. */
+    /** Whether more chunks may be ready to send. */
     boolean isPressed() {
         return isPressed;
     }
 
-    /** Above the budget a slot makes no further result before its last one has left. */
+    /** Above the budget, a slot starts no new run until its previous result has been delivered. */
     boolean holdsBack(final RunSlot slot) {
         return slot.output.undelivered > 0 && bytes > registration.settings.resultBudgetBytes();
     }
 
-    /** Offers it to the caller of the run in its slot. */
+    /** Registers the delivery and offers it to the run's caller. */
     void open(final long nowNs, final Delivery delivery) {
         delivery.id = random.getAsLong();
         while (byId.containsKey(delivery.id)) {
@@ -90,7 +90,7 @@ final class ResultSender {
         underWay.add(delivery);
     }
 
-    /** The run in the slot has this end: takes from it what does not go in one message. */
+    /** Moves the part of a finished run's result that needs chunks into a delivery. */
     void conclude(final long nowNs, final RunSlot slot, final KeptResult result) {
         Delivery delivery = slot.output.wantsStream ? slot.output.parts : null;
         if (delivery != slot.output.parts) {
@@ -101,7 +101,7 @@ final class ResultSender {
             delivery.append(result.body);
             result.body = KeptResult.EMPTY;
         } else if (delivery != null && result.end != RunEnd.FAILED) {
-            drop(delivery); // a time limit or a cancel waits for no reader
+            drop(delivery); // a timeout or cancellation does not wait for the reader
             return;
         } else if (result.body.length > PayloadLimits.INLINE) {
             delivery = new Delivery(slot);
@@ -169,7 +169,7 @@ final class ResultSender {
         return work + collectors.poll(registration.settings.resultBudgetBytes());
     }
 
-    /** The newest go first: the others are further on their way. */
+    /** Drops results to meet the budget, newest first, as older ones are closer to completion. */
     private void makeRoom(final long nowNs) {
         final long budget = registration.settings.resultBudgetBytes();
         for (int i = underWay.size() - 1; i >= 0 && bytes > budget; i--) {

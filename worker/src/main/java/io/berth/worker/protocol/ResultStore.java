@@ -15,11 +15,11 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Results by token, of a booking that of its last run, apart from the sandboxes (rule 43): kept
- * until acknowledged, for a time, and within a budget, oldest first out.
+ * Keeps results by token, independently of sandboxes; for a booking, only the last (rule 43). A
+ * result stays until it is acknowledged, expires, or is evicted as the oldest above the budget.
  */
 final class ResultStore {
-    /** What a kept result costs beside its body, in bytes, so that empty ones are bounded too. */
+    /** The bytes charged per result besides its body, so that empty results are limited too. */
     private static final int OVERHEAD = 128;
 
     private static final int TRIES_PER_POLL = 16;
@@ -68,7 +68,7 @@ final class ResultStore {
         return byToken.get(token);
     }
 
-    /** Keeps the end of a run and answers the caller. */
+    /** Stores a run's outcome and sends it to the caller. */
     void put(final long nowNs, final RunSlot slot, final RunEnd end, final byte[] body) {
         final KeptResult result = free == null ? new KeptResult() : free;
         free = result.newer;
@@ -95,7 +95,7 @@ final class ResultStore {
         reply(result);
     }
 
-    /** The type of an error goes to whoever can read it. */
+    /** Selects the attributes to send. An error type goes to every caller that can decode it. */
     private static ResultAttributes attributesOf(final RunSlot slot, final RunEnd end) {
         final ResultAttributes said = slot.output.attributes;
         if (!(end == RunEnd.FAILED ? slot.output.readsAttributes : slot.output.wantsAttributes)) {
@@ -106,7 +106,7 @@ final class ResultStore {
                 : said;
     }
 
-    /** Its caller is fetching it: it counts as the newest. */
+    /** Renews the result's expiry, because its caller is fetching it. */
     void renew(final long nowNs, final KeptResult result) {
         unlink(result);
         result.expiresNs = nowNs + registration.settings.resultKeptNs();
@@ -182,7 +182,7 @@ final class ResultStore {
         return work + replyWaiting() + deliveries.poll(nowNs);
     }
 
-    /** A few each time: one caller that can't be reached must hold up no other. */
+    /** Retries a few replies per poll in rotation, so an unreachable caller blocks no others. */
     private int replyWaiting() {
         int work = 0;
         for (int tries = Math.min(waiting.size(), TRIES_PER_POLL); tries > 0; tries--) {

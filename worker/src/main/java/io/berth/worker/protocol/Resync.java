@@ -3,9 +3,9 @@ package io.berth.worker.protocol;
 import io.berth.schemas.protocol.WorkerResyncEncoder;
 
 /**
- * Which balancer messages count, and asking for what was missed (rules 5 and 19): lower terms are
- * dropped; a higher term or a gap asks for everything after the last command applied, one question
- * at a time, again until it is answered.
+ * Detects stale and missed balancer messages (rules 5 and 19). It drops messages of older terms.
+ * After a new term or a gap, it requests all commands after the last applied one, with one request
+ * outstanding, which is retried until the balancer responds.
  */
 final class Resync {
     private final Registration registration;
@@ -25,9 +25,9 @@ final class Resync {
     }
 
     /**
-     * A new session numbers its messages anew, and its terms: only the leader that opened it and
-     * later ones can speak on it, and those of a cell that was restored count from further back
-     * than what was seen on sessions before (rule 2).
+     * Resets the message number and term for a new session. Only the leader that opened it and
+     * later ones can send on it, and a restored cluster may have lower terms than those seen on
+     * earlier sessions (rule 2).
      */
     void onConnected() {
         highestTerm = Long.MIN_VALUE;
@@ -35,7 +35,7 @@ final class Resync {
     }
 
     /**
-     * @return whether a message of this term counts.
+     * @return whether a message of this term is accepted.
      */
     boolean admit(final long nowNs, final long term, final long egressNumber) {
         if (term < highestTerm) {
@@ -51,7 +51,7 @@ final class Resync {
             due = true;
             askedWithNumber = 0;
             askedNs = nowNs - registration.settings.resendNs();
-            if (newTerm) { // what was handed to the leader before may never have been logged
+            if (newTerm) { // events sent to the previous leader may not be in the Raft log
                 events.rewind(nowNs);
                 bookings.tellAll();
             }
@@ -60,8 +60,8 @@ final class Resync {
     }
 
     /**
-     * Registered: commands above the last one applied are on their way; asked for only when they
-     * don't come.
+     * After registration the balancer resends missing commands; they are requested only if they
+     * don't arrive.
      */
     void registered(final long nowNs, final boolean commandsMissing) {
         due = commandsMissing;

@@ -17,19 +17,20 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Decides what becomes of a payload (rules 22, 39, 40): begun, refused with a reason, or answered
- * with what its token came to before. A token that has begun is never refused to the log, whatever
- * the lease says meanwhile.
+ * Decides whether a Run message starts a run, is refused, or is a duplicate that gets the earlier
+ * response (rules 22, 39, 40). A token whose run has started is never reported to the balancer as
+ * refused, even if the lease has expired since.
  */
 final class RunAdmission {
     /**
-     * Answers that wait for back pressure to end; the caller repeats its Run where one is dropped.
+     * Limits the responses queued under back pressure. If one is dropped, the caller resends its
+     * Run.
      */
     private static final int MAX_WAITING = 256;
 
     private static final int TRIES_PER_POLL = 16;
 
-    /** A power of two. */
+    /** Must be a power of two. */
     private static final int REMEMBERED_REFUSALS = 1_024;
 
     final PayloadReceiver arrivals;
@@ -41,7 +42,7 @@ final class RunAdmission {
     private final SandboxSupervisor supervisor;
     private final Bookings bookings;
 
-    /** Tokens told as refused that no slot remembers, each at a place that its number gives. */
+    /** A direct-mapped cache of tokens that were reported as refused and belong to no slot. */
     private final long[] refusedUnknown = new long[REMEMBERED_REFUSALS];
 
     private final Crc32c crc = new Crc32c();
@@ -96,13 +97,13 @@ final class RunAdmission {
         }
         if (run.workerId() != registration.workerId
                 || run.incarnation() != registration.incarnation) {
-            // No slot of this incarnation can be held by that token: nothing to tell the log.
+            // The token holds no slot of this incarnation, so the balancer needs no event.
             refuse(replyTo, run, RefuseReason.WRONG_WORKER);
             return;
         }
         registration.tokenSeen(run.token());
         if (isOfItsBooking(run, slot)) {
-            slot.booking.placement.remember(run); // certified anew with another key
+            slot.booking.placement.remember(run); // it may be certified with a new key
             onBookedRun(nowNs, replyTo, run, input, slot);
             return;
         }
@@ -117,7 +118,7 @@ final class RunAdmission {
         }
     }
 
-    /** A run under a booking that has begun (rules 45 and 49). */
+    /** Handles a Run under a booking that has already started (rules 45 and 49). */
     private void onBookedRun(
             final long nowNs,
             final long replyTo,
@@ -129,7 +130,7 @@ final class RunAdmission {
         if (number > booking.lastRun) {
             final RefuseReason refusal = refusalFor(nowNs, run, slot);
             if (refusal == RefuseReason.NONE) {
-                results.acknowledge(run.invocationId(), run.token()); // of the run before
+                results.acknowledge(run.invocationId(), run.token()); // the previous run's result
                 admit(nowNs, replyTo, run, input, slot);
             } else {
                 bookings.end(booking);
@@ -144,7 +145,7 @@ final class RunAdmission {
         }
     }
 
-    /** Nothing speaks against the run. It begins if its payload is here, and room for a result. */
+    /** Starts an accepted run, provided that its payload is here and its result has room. */
     private void admit(
             final long nowNs,
             final long replyTo,
@@ -152,7 +153,7 @@ final class RunAdmission {
             final RunInput input,
             final RunSlot slot) {
         if (results.deliveries.holdsBack(slot) && !input.isTransferred()) {
-            return; // its caller repeats it
+            return; // the caller will resend the Run
         }
         if (input.isAwaited()) {
             send(replyTo, wanted(arrivals.open(nowNs, replyTo, slot, input.open, run)));
@@ -164,7 +165,7 @@ final class RunAdmission {
         arrivals.end(slot);
     }
 
-    /** Whether a run of the same placement has begun here. */
+    /** Whether a run under the same booking has already started in this slot. */
     private static boolean isOfItsBooking(final RunDecoder run, final RunSlot slot) {
         return slot != null && slot.booking.token == run.token();
     }
@@ -180,7 +181,7 @@ final class RunAdmission {
         return BookingMark.isBooking(run.payloadLength());
     }
 
-    /** Whether all of the payload is there, unchanged, or is all in chunks (rule 22). */
+    /** Whether the payload is complete and intact, or will arrive entirely in chunks (rule 22). */
     private boolean isWhole(final RunDecoder run, final long inChunks) {
         final int length = run.bodyLength();
         final int start = run.limit() + RunDecoder.bodyHeaderLength();
@@ -204,7 +205,7 @@ final class RunAdmission {
     }
 
     /**
-     * @return whether the token had begun or was refused in this slot, and was answered so.
+     * @return whether the token had already started or been refused, and got that response.
      */
     private boolean answerRepeat(final long replyTo, final RunDecoder run, final RunSlot slot) {
         if (slot.runningToken == run.token()) {
@@ -216,11 +217,11 @@ final class RunAdmission {
         }
         if (slot.lastToken == run.token()) {
             registration.counts.repeats++;
-            if (isBooked(run)) { // no run has begun under it
+            if (isBooked(run)) { // no run has started under this booking
                 send(replyTo, bookingRefused(run, slot.lastRefusal, 0));
                 return true;
             }
-            // NONE: it ended, and the result is no longer kept
+            // NONE means that the run finished and its result is no longer kept
             answer(
                     replyTo,
                     run,
@@ -262,7 +263,7 @@ final class RunAdmission {
         return slot.isRunning() ? RefuseReason.BUSY : RefuseReason.NONE;
     }
 
-    /** Refused to the caller and, where the token may be the slot's current one, to the log. */
+    /** Sends a refusal to the caller, and to the balancer if the token may hold the slot. */
     private void refuseToAll(
             final long replyTo,
             final RunDecoder run,
@@ -271,7 +272,7 @@ final class RunAdmission {
         if (slot == null) {
             refusedUnknown(run, reason);
         } else if (run.token() > slot.lastToken) {
-            slot.lastToken = run.token(); // refused for good, also when the reason has passed
+            slot.lastToken = run.token(); // permanent, even if the cause goes away
             slot.lastRefusal = reason;
             refusedEvent(run, reason);
             if (isBooked(run)) {
@@ -283,8 +284,8 @@ final class RunAdmission {
     }
 
     /**
-     * No slot remembers that it was told: a caller that repeats itself must fill neither the log
-     * nor the memory. A token that another pushed out is told again, which changes nothing.
+     * Reports a refusal for an unknown slot once, so that a retrying caller fills neither the Raft
+     * log nor memory. A token evicted from the cache is reported again, which is harmless.
      */
     private void refusedUnknown(final RunDecoder run, final RefuseReason reason) {
         final int place = (int) (run.token() & (REMEMBERED_REFUSALS - 1));
@@ -292,7 +293,7 @@ final class RunAdmission {
             return;
         }
         if (events.pending() >= registration.settings.maxPendingEvents()) {
-            registration.counts.eventsDropped++; // the placement's expiry settles it
+            registration.counts.eventsDropped++; // the placement will expire instead
         } else {
             refusedUnknown[place] = run.token();
             refusedEvent(run, reason);
@@ -323,10 +324,10 @@ final class RunAdmission {
         send(replyTo, bookingRefused(run, reason, lastRun));
     }
 
-    // ---- answers under back pressure
+    // ---- responses under back pressure
 
     /**
-     * @param reason NONE: its run goes on.
+     * @param reason why the run is refused, or NONE to report that it is running.
      */
     private void answer(final long replyTo, final RunDecoder run, final RefuseReason reason) {
         send(replyTo, reason == RefuseReason.NONE ? running(run) : refused(run, reason));
@@ -408,8 +409,7 @@ final class RunAdmission {
                     registration.output.sendToCaller(answer.replyTo, answer.message, answer.length);
             waiting[waitingHead] = waiting[tail];
             waitingHead = (waitingHead + 1) % MAX_WAITING;
-            waiting[tail] =
-                    answer; // behind the others: a caller that can't be reached holds up none
+            waiting[tail] = answer; // rotate, so an unreachable caller blocks no others
             if (sent) {
                 waitingCount--;
                 work++;
@@ -418,7 +418,7 @@ final class RunAdmission {
         return work;
     }
 
-    /** An answer that could not be sent yet. */
+    /** A response that could not be sent yet. */
     private static final class WaitingAnswer {
         private final MutableDirectBuffer message = new ExpandableArrayBuffer();
         private long replyTo;

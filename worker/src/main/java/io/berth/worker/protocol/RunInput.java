@@ -7,9 +7,9 @@ import io.berth.wire.CallAttributes;
 import org.agrona.DirectBuffer;
 
 /**
- * Payload and attributes of a run, however they came. Reused: valid during {@link
- * SandboxRuntime#run} only, but for what {@link #takePayload}, {@link #lendPayload} and {@link
- * #attributes} return.
+ * The payload and attributes of a run, whether inline or chunked. The object is reused, so it is
+ * valid only during {@link SandboxRuntime#run}; the results of {@link #takePayload}, {@link
+ * #lendPayload} and {@link #attributes} may be kept.
  */
 public final class RunInput {
     private DirectBuffer payload;
@@ -17,13 +17,13 @@ public final class RunInput {
     private int length;
     private boolean isTransferred;
 
-    /** Null: the payload was not lent. */
+    /** The payload's loan, or null if it was not lent. */
     PayloadLoan loan;
 
-    /** Null: the Run came alone. */
+    /** The enclosing OpenRun, or null for a plain Run message. */
     OpenRunDecoder open;
 
-    /** The body of this Run, without attributes. */
+    /** Wraps the inline body of a Run and clears the attributes. */
     public RunInput wrap(final RunDecoder run) {
         payload = run.buffer();
         offset = run.limit() + RunDecoder.bodyHeaderLength();
@@ -34,7 +34,7 @@ public final class RunInput {
         return this;
     }
 
-    /** The payload has come in chunks, and is at the start of this array's buffer. */
+    /** Switches to a reassembled payload, which starts at index 0 of an array-backed buffer. */
     void transferred(final DirectBuffer whole) {
         payload = whole;
         offset = 0;
@@ -63,7 +63,7 @@ public final class RunInput {
         return length;
     }
 
-    /** A large payload without copying it now; null for one that came in a single message. */
+    /** Lends a chunked payload without copying it. Returns null for an inline payload. */
     public PayloadLoan lendPayload() {
         if (isTransferred && loan == null) {
             loan = new PayloadLoan(payload.byteArray(), length);
@@ -83,7 +83,7 @@ public final class RunInput {
         return open != null && open.wantsStream() == BooleanType.TRUE;
     }
 
-    /** Decodes them, to keep; {@link CallAttributes#NONE} itself if the Run came alone. */
+    /** Decodes the call's attributes; {@link CallAttributes#NONE} itself for a plain Run. */
     public CallAttributes attributes() {
         if (open == null) {
             return CallAttributes.NONE;

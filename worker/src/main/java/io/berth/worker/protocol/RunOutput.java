@@ -4,7 +4,7 @@ import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import java.nio.charset.StandardCharsets;
 
-/** What the caller of the run in a slot can take, and what the run has given so far. */
+/** The result formats that a run's caller accepts, and the output of the run so far. */
 final class RunOutput {
     boolean readsAttributes;
     boolean wantsAttributes;
@@ -13,7 +13,7 @@ final class RunOutput {
     long written;
     ResultAttributes attributes = ResultAttributes.NONE;
 
-    /** The parts of this run, null: it has written none. */
+    /** The parts that this run has written, or null if there are none. */
     Delivery parts;
 
     /** Results of earlier runs in the slot that are still being fetched. */
@@ -21,7 +21,7 @@ final class RunOutput {
 
     /**
      * @param takesChunks whether the caller reads schema version 2.
-     * @param longest most bytes of a result that comes whole to such a caller.
+     * @param longest the size limit of a buffered result for such a caller.
      */
     void begin(final RunInput input, final boolean takesChunks, final int longest) {
         final int wholeLimit = takesChunks ? longest : Math.min(longest, PayloadLimits.INLINE);

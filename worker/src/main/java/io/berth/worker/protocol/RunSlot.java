@@ -2,16 +2,16 @@ package io.berth.worker.protocol;
 
 import io.berth.schemas.payload.RefuseReason;
 
-/** One place for one run in a sandbox (rule 29). */
+/** A concurrency slot of a sandbox, which holds at most one run (rule 29). */
 final class RunSlot extends Timed {
-    /** Why a run was asked to end. */
+    /** Why a run was interrupted. */
     enum Cause {
         NONE,
         TIME_LIMIT,
         CANCEL,
         STOP,
         DRAIN,
-        /** Its stream is above the limit. */
+        /** The run's output exceeds the size limit. */
         TOO_LARGE
     }
 
@@ -20,16 +20,16 @@ final class RunSlot extends Timed {
     final Booking booking = new Booking(this);
     final RunOutput output = new RunOutput();
 
-    /** The payload that is on its way here, null: none. */
+    /** The incoming chunked payload, or null. */
     Arrival arrival;
 
-    /** Highest token that has begun, or was refused or revoked. */
+    /** The highest token that has started a run, been refused or been revoked. */
     long lastToken;
 
-    /** How the last token was refused; NONE: it has begun. */
+    /** Why the last token was refused, or NONE if its run started. */
     RefuseReason lastRefusal = RefuseReason.NONE;
 
-    /** Token of the begun run that has not ended, 0: none. */
+    /** The token of the current run, or 0 if there is none. */
     long runningToken;
 
     long invocationId;
@@ -44,7 +44,7 @@ final class RunSlot extends Timed {
     Cause cause = Cause.NONE;
     boolean stuck;
 
-    /** Its caller has the end of the run, which goes on. */
+    /** Whether the caller already has an outcome although the run is still active. */
     boolean answered;
 
     RunSlot(final Sandbox sandbox, final int index) {
@@ -56,20 +56,20 @@ final class RunSlot extends Timed {
         return runningToken != 0;
     }
 
-    /** Whether the run that goes on is one of its booking. */
+    /** Whether the current run belongs to the slot's booking. */
     boolean isRunBooked() {
         return runningToken != 0 && runningToken == booking.token;
     }
 
     /**
-     * @return number of the run that goes on under its booking, 0: its placement is for one run.
+     * @return the current run's number within its booking, or 0 if it is not booked.
      */
     long runNumber() {
         return isRunBooked() ? sequence : 0;
     }
 
     /**
-     * @return token of what runs, or of an open booking, idle or not; 0: the slot is free.
+     * @return the token of the current run or open booking, or 0 if the slot is free.
      */
     long heldToken() {
         return runningToken != 0 || booking.state == Booking.State.OVER

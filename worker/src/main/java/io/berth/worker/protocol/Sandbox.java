@@ -5,7 +5,7 @@ import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.wire.Qualifier;
 
-/** A sandbox as the worker sees it. Its own deadline is the one for a stop. */
+/** The protocol's record of a sandbox. Its deadline is the timeout for stopping it. */
 final class Sandbox extends Timed {
     static final int MAX_SLOTS = 64;
 
@@ -18,15 +18,15 @@ final class Sandbox extends Timed {
     boolean ready;
     boolean stopRequested;
 
-    /** Why it is to stop, where that was requested. */
+    /** Why the sandbox must stop, if a stop was requested. */
     RunSlot.Cause stopCause = RunSlot.Cause.NONE;
 
     boolean stopHandedOver;
 
-    /** A run timed out, was stuck or was given up here: nothing else may run. */
+    /** Whether a run timed out, got stuck or was abandoned here, so that no other may start. */
     boolean spent;
 
-    /** The stop does not end. */
+    /** Whether stopping the sandbox has timed out. */
     boolean stopStuck;
 
     /** When it last became stuck. */
@@ -67,7 +67,7 @@ final class Sandbox extends Timed {
         return ready && !stopRequested && !spent;
     }
 
-    /** Whether a run goes on that was not asked to end. */
+    /** Whether any active run has not been interrupted. */
     boolean hasWantedRun() {
         for (final RunSlot slot : slots) {
             if (slot.isRunning() && slot.cause == RunSlot.Cause.NONE) {

@@ -2,19 +2,19 @@ package io.berth.worker.protocol;
 
 import io.berth.wire.ResultAttributes;
 
-/** Hears of sandboxes what a {@link SandboxRuntime} has to say. */
+/** Receives the sandbox and run events of a {@link SandboxRuntime}. */
 public interface SandboxListener {
     void onSandboxStarted(long nowNs, long sandboxId);
 
     /** The sandbox could not be started and holds nothing. */
     void onSandboxStartFailed(long nowNs, long sandboxId);
 
-    /** Everything of the sandbox is gone; asked for or not. */
+    /** The sandbox has stopped and released everything, whether or not a stop was requested. */
     void onSandboxStopped(long nowNs, long sandboxId);
 
     /**
-     * What goes with the result of a run. Told before its end, and for the content type also before
-     * its first part; the last word counts.
+     * Sets the attributes of a run's result. Must be called before the run ends, and for the
+     * content type before the first part. The last call wins.
      */
     default void onResultAttributes(
             final long sandboxId,
@@ -23,10 +23,10 @@ public interface SandboxListener {
             final ResultAttributes attributes) {}
 
     /**
-     * The next bytes of a result that is streamed. The function is to be held back while {@link
-     * io.berth.wire.PayloadLimits#WINDOW} bytes or more lack their {@link
-     * SandboxRuntime#resultTaken}. Its end need not wait for that. For a caller that reads no
-     * stream the parts are put together; a run that writes more than its limit is interrupted.
+     * Delivers the next part of a streamed result. The runtime must pause the function while {@link
+     * io.berth.wire.PayloadLimits#WINDOW} bytes or more await {@link SandboxRuntime#resultTaken},
+     * but need not delay the run's end. Parts are joined for a caller that reads no stream, and a
+     * run that exceeds its size limit is interrupted.
      *
      * @param part copied during the call.
      */
@@ -38,11 +38,11 @@ public interface SandboxListener {
             final byte[] part) {}
 
     /**
-     * A run is over: nothing of it goes on.
+     * A run has finished completely.
      *
      * @param returned whether the function returned; otherwise the result is the text of its error.
-     * @param result may be null for none; kept, not copied. What is returned after parts is the
-     *     last part.
+     * @param result the result, or the last part of a stream; may be null. The array is kept, not
+     *     copied.
      */
     void onRunEnded(
             long nowNs,

@@ -4,9 +4,9 @@ import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 
 /**
- * What can run functions: told by {@link WorkerProtocol} what to do, it answers later through the
- * protocol's {@code onSandbox…} and {@code onRunEnded} methods, on the protocol's thread and never
- * from inside one of these calls. No method may throw or block.
+ * Runs functions on behalf of {@link WorkerProtocol}. It reports back later through the protocol's
+ * {@code onSandbox…} and {@code onRunEnded} methods, on the protocol's thread and never from inside
+ * one of these calls. No method may throw or block.
  */
 public interface SandboxRuntime {
     /**
@@ -27,20 +27,20 @@ public interface SandboxRuntime {
     void stopSandbox(long sandboxId);
 
     /**
-     * Runs an invocation that has begun; answered by {@link WorkerProtocol#onRunEnded}.
+     * Executes an admitted run; answered by {@link WorkerProtocol#onRunEnded}.
      *
-     * @param run its placement, valid during the call. Its body is not to be read.
+     * @param run its placement, valid during the call. Its body must not be read.
      * @param input its payload and attributes, valid during the call.
      */
     void run(RunDecoder run, RunInput input);
 
     /**
-     * So many more bytes of what {@link SandboxListener#onResultPart} was given have gone on, and
-     * the run may write as many again. For runtimes that stream.
+     * Acknowledges bytes passed to {@link SandboxListener#onResultPart}, so that the run may write
+     * that many more. Only streaming runtimes need this.
      */
     default void resultTaken(
             final long sandboxId, final int sandboxSlot, final long token, final int bytes) {}
 
-    /** Asks a run to end. It is over only when {@link WorkerProtocol#onRunEnded} says so. */
+    /** Interrupts a run. It counts as active until {@link WorkerProtocol#onRunEnded} is called. */
     void interrupt(long sandboxId, int sandboxSlot, long token);
 }

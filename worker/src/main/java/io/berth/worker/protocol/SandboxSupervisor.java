@@ -12,8 +12,8 @@ import io.berth.wire.ResultAttributes;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Starts, runs, interrupts and stops: applies commands to sandboxes, enforces time limits (rule
- * 21), decides revoke and cancel against begin (rules 20 and 22), and tells what is stuck.
+ * Manages sandboxes and their runs: applies commands, enforces timeouts (rule 21), resolves races
+ * of revocation and cancellation with a run's start (rules 20 and 22), and reports stuck runs.
  */
 final class SandboxSupervisor {
     private static final long KILLED_PROCESS_GRACE_NS = 60_000_000_000L;
@@ -65,21 +65,21 @@ final class SandboxSupervisor {
     }
 
     /**
-     * @return sandboxes with a run or a stop that does not end.
+     * @return the number of sandboxes with a stuck run or a stuck stop.
      */
     int stuckSandboxes() {
         return stuckSandboxes;
     }
 
     /**
-     * @return runs that have begun and have not ended.
+     * @return the number of active runs, including stuck ones.
      */
     int running() {
         return runningCount;
     }
 
     /**
-     * @return runs that have begun and may still end by themselves.
+     * @return the number of active runs that are not stuck.
      */
     int endingRuns() {
         return runningCount - stuckRuns;
@@ -122,16 +122,15 @@ final class SandboxSupervisor {
                     sandboxId,
                     0,
                     0,
-                    0); // holds nothing here: that is what was asked
+                    0); // the sandbox is unknown, so it counts as stopped
             return;
         }
         stop(nowNs, sandbox, RunSlot.Cause.STOP);
     }
 
     /**
-     * Refuses every token of the slot up to this one, unless it has begun (rule 20): then a booking
-     * ends, and a run goes on. Of a token that has ended, or was refused, the word was given
-     * before.
+     * Revokes the slot's tokens up to this one (rule 20). If the token's run has started, it
+     * continues, but its booking ends. A finished or refused token has already been reported.
      */
     void revoke(final long sandboxId, final int sandboxSlot, final long token) {
         registration.tokenSeen(token);
@@ -264,7 +263,7 @@ final class SandboxSupervisor {
         }
     }
 
-    /** Asks a run to end. The first cause stays: it says how the run will have ended. */
+    /** Interrupts a run. The first cause wins and determines the run's outcome. */
     void interrupt(final long nowNs, final RunSlot slot, final RunSlot.Cause cause) {
         if (slot.cause != RunSlot.Cause.NONE) {
             return;
@@ -278,7 +277,7 @@ final class SandboxSupervisor {
         runtime.interrupt(slot.sandbox.id, slot.index, slot.runningToken);
     }
 
-    /** A run beside others may end only with them, so its caller does not wait (rule 53). */
+    /** Responds early, as a run in a shared sandbox may end only with the others (rule 53). */
     private void giveUp(final long nowNs, final RunSlot slot) {
         final RunEnd told = endOf(slot.cause, false);
         final byte[] body = bodyOf(slot, KeptResult.EMPTY);
@@ -300,7 +299,7 @@ final class SandboxSupervisor {
         }
     }
 
-    /** Runs that were asked to end can be stuck only when no other goes on beside them. */
+    /** Starts the stuck timer of interrupted runs, once no other run is active in the sandbox. */
     private void awaitInterrupted(final long nowNs, final Sandbox sandbox) {
         if (sandbox.hasWantedRun()) {
             return;
@@ -314,7 +313,7 @@ final class SandboxSupervisor {
 
     // ---- stops
 
-    /** Stops everything, with what runs inside ended for the given cause. */
+    /** Stops all sandboxes and interrupts their runs with the given cause. */
     void stopAll(final long nowNs, final RunSlot.Cause cause) {
         for (int i = table.size() - 1; i >= 0; i--) {
             stop(nowNs, table.at(i), cause);
@@ -339,7 +338,7 @@ final class SandboxSupervisor {
         }
     }
 
-    /** Each at once, or with its run. */
+    /** Ends all bookings: idle ones now, the others when their run finishes. */
     void endBookings() {
         for (int i = 0, size = table.size(); i < size; i++) {
             endBookings(table.at(i));
@@ -358,7 +357,7 @@ final class SandboxSupervisor {
         runtime.stopSandbox(sandbox.id);
     }
 
-    // ---- word of the runtime
+    // ---- events from the runtime
 
     void started(final long nowNs, final long sandboxId) {
         final Sandbox sandbox = table.find(sandboxId);
@@ -386,7 +385,7 @@ final class SandboxSupervisor {
         event(WorkerEventKind.START_FAILED, sandboxId, 0, 0, nowNs - sandbox.commandedNs);
     }
 
-    /** Asked for or not: the sandbox is gone, and with it what ran inside. */
+    /** Removes a sandbox that has stopped, on request or not, and ends its runs. */
     void stopped(final long nowNs, final long sandboxId) {
         final Sandbox sandbox = table.find(sandboxId);
         if (sandbox == null) {
@@ -425,7 +424,7 @@ final class SandboxSupervisor {
         };
     }
 
-    // ---- time
+    // ---- timers
 
     long untilDueNs(final long nowNs, final long mostNs) {
         return deadlines.untilDueNs(nowNs, mostNs);
@@ -453,7 +452,7 @@ final class SandboxSupervisor {
         final RunEnd told = endOf(slot.cause, false);
         final byte[] body = bodyOf(slot, KeptResult.EMPTY);
         registration.observer.onStuck(slot.runningToken, slot.runNumber(), told, body);
-        // The caller need not wait for what may never end; the slot stays held until it does.
+        // Respond now, as the run may never end. The slot stays held until it does.
         answerEarly(nowNs, slot, told, body);
         slot.stuck = true;
         stuckRuns++;
@@ -490,7 +489,7 @@ final class SandboxSupervisor {
         }
     }
 
-    // ---- ends
+    // ---- outcomes
 
     private static RunEnd endOf(final RunSlot.Cause cause, final boolean ok) {
         return switch (cause) {

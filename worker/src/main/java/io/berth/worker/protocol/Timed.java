@@ -1,6 +1,6 @@
 package io.berth.worker.protocol;
 
-/** Something with one deadline, in a {@link DeadlineList} while it has one. */
+/** An object with at most one deadline, which a {@link DeadlineList} tracks. */
 abstract class Timed {
     static final int NOT_LISTED = -1;
 

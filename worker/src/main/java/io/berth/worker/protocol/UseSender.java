@@ -7,26 +7,26 @@ import io.berth.schemas.protocol.MessageHeaderEncoder;
 import java.util.ArrayList;
 
 /**
- * Tells the balancer once a second what has run under bookings since, and of new ones. What ran in
- * one slot is told of its newest booking.
+ * Reports new bookings and the runs under bookings to the balancer, once a second. A slot's runs
+ * are attributed to its latest booking.
  */
 final class UseSender {
     private static final long INTERVAL_NS = 1_000_000_000L;
 
-    /** Most bookings in one message. */
+    /** The maximum number of bookings in one message. */
     private static final int MAX_BOOKINGS = 24;
 
     private final Registration registration;
     private final BookingUseEncoder message = new BookingUseEncoder();
     private final ArrayList<Booking> untold = new ArrayList<>();
 
-    /** Of these the next message says something else, even if no run begins or ends. */
+    /** Bookings whose next report will differ even if no run starts or ends. */
     private final ArrayList<Booking> changing = new ArrayList<>();
 
     private boolean isRequested;
     private long sentNs;
 
-    // Sums of this incarnation: the next message makes up for one that is lost.
+    // Cumulative totals of this incarnation, so that a lost message does no harm.
     private long laterRuns;
     private long completed;
     private long failed;
@@ -35,14 +35,14 @@ final class UseSender {
         this.registration = registration;
     }
 
-    /** A new incarnation has run nothing. */
+    /** Resets the totals for a new incarnation. */
     void reset() {
         laterRuns = 0;
         completed = 0;
         failed = 0;
     }
 
-    /** A run has begun that is not the first of its booking. */
+    /** Counts a run that is not the first of its booking. */
     void beganLater(final Booking booking) {
         laterRuns++;
         add(booking);
@@ -59,7 +59,7 @@ final class UseSender {
         add(booking);
     }
 
-    /** The next message names it. */
+    /** Includes the booking in the next report. */
     void add(final Booking booking) {
         if (!booking.isUntold) {
             booking.isUntold = true;
@@ -67,13 +67,13 @@ final class UseSender {
         }
     }
 
-    /** Says at once, even without any, that this worker takes bookings. */
+    /** Forces an immediate report. Even an empty one shows that this worker supports bookings. */
     void request() {
         isRequested = true;
     }
 
     int poll(final long nowNs) {
-        // A worker that leaves may not have another second.
+        // A draining worker reports now, as it may exit before the next interval.
         final boolean isTime =
                 nowNs - sentNs >= INTERVAL_NS
                         || registration.draining && registration.counts.bookingsHeld == 0;
@@ -133,8 +133,8 @@ final class UseSender {
     }
 
     /**
-     * Whether runs took at least half of its last second. Whether one goes on now says little: this
-     * thread is awake when one has just begun or ended.
+     * Whether the booking was busy for at least half of the last second. Checking for a current run
+     * would be biased, because this thread wakes just when a run starts or ends.
      */
     private boolean isMostlyRunning(final long nowNs, final Booking booking) {
         final long spanNs = Math.min(INTERVAL_NS, nowNs - booking.firstRunNs);

@@ -4,16 +4,16 @@ import io.berth.schemas.payload.RunDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * The placement of a booking, whose certificate has been verified. All runs under it carry the
- * same, so that the next ones need only be compared.
+ * Caches the verified placement of a booking. All its runs carry the same placement, so later runs
+ * need only a comparison instead of a MAC check.
  */
 final class VerifiedPlacement {
-    /** Fields of a Run before the first that a caller may set, in longs. */
+    /** The number of longs in a Run before the first field that a caller may set. */
     private static final int HEAD = RunDecoder.functionIdEncodingOffset() / Long.BYTES;
 
     private static final int TAIL_OFFSET = RunDecoder.timeoutNsEncodingOffset();
 
-    /** From the time limit to what is the payload's. */
+    /** The number of longs from the timeout field up to the payload's checksum. */
     private static final int TAIL =
             (RunDecoder.checksumEncodingOffset() - TAIL_OFFSET) / Long.BYTES;
 
@@ -30,7 +30,7 @@ final class VerifiedPlacement {
         }
     }
 
-    /** Takes the same time wherever they differ: the certificate is not to be guessed in parts. */
+    /** Compares in constant time, so that timing does not reveal parts of the certificate. */
     boolean isOf(final RunDecoder run) {
         final DirectBuffer buffer = run.buffer();
         long difference = 0;

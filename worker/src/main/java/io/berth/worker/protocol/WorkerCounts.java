@@ -1,6 +1,6 @@
 package io.berth.worker.protocol;
 
-/** What a worker counts; plain numbers of one thread, read by it alone. */
+/** A worker's counters. They are plain fields, read and written only by the worker's thread. */
 public final class WorkerCounts {
     /** Valid tokens that reached a slot whose earlier token had not ended; must stay 0. */
     public long doubleGranted;
@@ -13,10 +13,10 @@ public final class WorkerCounts {
     public long refused;
     public long revoked;
 
-    /** Slots that bookings hold now, from their first run to their last word. */
+    /** Slots currently held by bookings, from a booking's first run to its final event. */
     public long bookingsHeld;
 
-    /** Those in which a run goes on now. */
+    /** Bookings with an active run. */
     public long bookingsRunning;
 
     /** Runs under bookings that have ended. They are in the other counts, too. */
@@ -31,17 +31,17 @@ public final class WorkerCounts {
     /** Messages that did not decode, or whose length or checksum was wrong. */
     public long malformed;
 
-    /** Runs answered without beginning, because their token had begun before. */
+    /** Duplicate Run messages, which got a response without starting a run. */
     public long repeats;
 
     public long sandboxesStarted;
 
-    /** Of those started: stopped or dead by now. */
+    /** Started sandboxes that have since stopped or died. */
     public long sandboxesGone;
 
     public long startsFailed;
 
-    /** Sandboxes that became stuck, ever. */
+    /** The total number of sandboxes that have become stuck. */
     public long stuckEver;
 
     public long registrations;
@@ -53,10 +53,10 @@ public final class WorkerCounts {
     /** Balancer messages of a leader that was superseded. */
     public long lowerTermDropped;
 
-    /** Balancer messages of an older registration or worker, or that make no sense. */
+    /** Balancer messages that are invalid or meant for an earlier registration or worker. */
     public long ignored;
 
-    /** Refusals that were not told to the log because too many events wait. */
+    /** Refusals that were not reported to the balancer because too many events were pending. */
     public long eventsDropped;
 
     /** Results dropped before they were acknowledged. */

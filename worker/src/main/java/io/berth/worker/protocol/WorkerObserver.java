@@ -4,70 +4,70 @@ import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEnd;
 
 /**
- * Told what the worker decides, where it is decided and before anything follows from it: a begin
- * before the run starts, an end before anybody is told. On the worker's thread; must not throw, and
- * must not keep the arrays.
+ * Observes the worker's decisions before they take effect: a start before the run executes, an
+ * outcome before it is sent. Called on the worker's thread; must not throw, and must not keep the
+ * arrays.
  */
 public interface WorkerObserver {
     /** Observes nothing. */
     WorkerObserver NONE = new WorkerObserver() {};
 
-    /** Why a sandbox is gone. */
+    /** Why a sandbox stopped. */
     enum Stop {
-        /** Nobody asked for it. */
+        /** It stopped without being asked to. */
         BY_ITSELF,
         /** The balancer asked for it. */
         COMMANDED,
-        /** This worker drains. */
+        /** The worker is draining. */
         DRAIN,
         /** This incarnation was declared dead. */
         DEAD
     }
 
-    /** From now on the worker is this incarnation, and holds nothing. */
+    /** The worker has started a new incarnation, which holds no sandboxes. */
     default void onIncarnation(final long incarnation) {}
 
-    /** A sandbox takes runs from now on. */
+    /** A sandbox is ready for runs. */
     default void onSandboxStarted(
             final long sandboxId, final long functionId, final int functionVersion) {}
 
-    /** A sandbox that took runs is gone. */
+    /** A sandbox that was ready has stopped. */
     default void onSandboxStopped(final long sandboxId, final long functionId, final Stop reason) {}
 
     /**
-     * A run begins (rule 22).
+     * A run starts (rule 22).
      *
-     * @param functionId of its sandbox.
+     * @param functionId the function of the run's sandbox.
      */
     default void onBegun(final RunDecoder run, final long functionId) {}
 
-    /** The run that has just begun is an attempt at a request, and reaches its function. */
+    /** The run that has just started is an attempt of an SDK request and passed the gate. */
     default void onAttempt(final long token, final long request, final int attempt) {}
 
-    /** A run writes the next bytes for a caller that reads a stream. Its end has the last ones. */
+    /** A run streams a part to its caller. The last part comes with the run's outcome. */
     default void onStreamed(final long token, final byte[] part) {}
 
     /**
-     * A run ignores its interrupt: its caller is told this, and its slot stays held.
+     * A run ignores its interrupt. Its caller gets the given outcome, and its slot stays held.
      *
-     * @param run its number under a booking, else 0.
+     * @param run the run's number within its booking, or 0.
      */
     default void onStuck(final long token, final long run, final RunEnd told, final byte[] body) {}
 
     /**
-     * A run in a shared sandbox is asked to end: its caller is told this, its slot stays held, and
-     * nothing more begins in the sandbox.
+     * A run in a shared sandbox is interrupted. Its caller gets the given outcome, its slot stays
+     * held, and no new run starts in the sandbox.
      *
-     * @param run its number under a booking, else 0.
+     * @param run the run's number within its booking, or 0.
      */
     default void onGivenUp(
             final long token, final long run, final RunEnd told, final byte[] body) {}
 
     /**
-     * A run has ended.
+     * A run has finished.
      *
-     * @param run its number under a booking, else 0.
-     * @param body what its caller is told, or was when it was stuck.
+     * @param run the run's number within its booking, or 0.
+     * @param body the response to the caller, which was sent earlier if the run was stuck.
      */
     default void onEnded(final long token, final long run, final RunEnd end, final byte[] body) {}
 }

@@ -4,34 +4,34 @@ import io.berth.schemas.protocol.RejectReason;
 import org.agrona.DirectBuffer;
 
 /**
- * Where a worker's messages go. A send returns false when it could not be done now (back pressure,
- * no connection): the protocol tries again on a later poll. True means handed over, not arrived:
- * what matters is sent until answered. No method may throw, block, or call back into the protocol.
+ * The transport for a worker's messages. A send returns false on back pressure or without a
+ * connection, and the protocol retries later. True does not mean delivered: important messages are
+ * resent until acknowledged. No method may throw, block, or call back into the protocol.
  */
 public interface WorkerOutput {
     /**
-     * One encoded message to the balancer.
+     * Sends an encoded message to the balancer.
      *
-     * @param message valid during the call, from its start.
+     * @param message starts at offset 0 and is valid only during the call.
      */
     boolean sendToBalancer(DirectBuffer message, int length);
 
     /**
-     * One encoded BookingUse to the balancer, which an older one does not read. By default it is
-     * dropped: then the worker gets no bookings.
+     * Sends an encoded BookingUse, which older balancers cannot read. The default drops it, so the
+     * worker gets no bookings.
      *
-     * @param message valid during the call, from its start.
+     * @param message starts at offset 0 and is valid only during the call.
      */
     default boolean sendBookingUse(final DirectBuffer message, final int length) {
         return true;
     }
 
     /**
-     * One encoded message to a caller. Also true where the caller is gone for good: a result stays
-     * kept for a repeat.
+     * Sends an encoded message to a caller. Also returns true if the caller is gone; the result is
+     * still kept for a retry.
      *
-     * @param replyTo as it was given with the Run.
-     * @param message valid during the call, from its start.
+     * @param replyTo the value that was passed in with the Run.
+     * @param message starts at offset 0 and is valid only during the call.
      */
     boolean sendToCaller(long replyTo, DirectBuffer message, int length);
 
@@ -40,24 +40,22 @@ public interface WorkerOutput {
         return false;
     }
 
-    /** Whether it is worth making a chunk for the caller now. */
+    /** Whether the caller's connection can probably accept a chunk now. */
     default boolean hasRoomFor(final long replyTo) {
         return true;
     }
 
-    /** The cluster session has given no answer for too long: close it and connect again. */
+    /** Closes the cluster session, which has been silent for too long, and connects again. */
     void reconnect();
 
-    /**
-     * The lease has run out, as it does in a long election: the session may yet turn out to work.
-     */
+    /** Reports that the lease has expired. The session may still work, as after a long election. */
     default void doubtSession() {
         reconnect();
     }
 
-    /** The balancer refuses this worker, for good or until it tries again. */
+    /** Reports that the balancer rejected the registration, permanently or for this attempt. */
     default void helloRejected(RejectReason reason) {}
 
-    /** The worker is done: end the process with the exit code of the reason. Called once. */
+    /** Exits the process with the reason's exit code. Called once. */
     void halt(HaltReason reason);
 }

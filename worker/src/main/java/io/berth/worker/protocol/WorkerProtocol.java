@@ -20,28 +20,27 @@ import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 /**
- * The worker's side of the protocol (rules 3, 5, 6, 10, 18 to 29, 39 to 49). Single threaded:
- * everything that decides whether a run has begun happens on the thread that calls this. No I/O and
- * no clock: {@code nowNs} is the worker's monotonic clock and never steps back between calls.
+ * The worker's side of the protocol (rules 3, 5, 6, 10, 18 to 29, 39 to 49). It is single threaded,
+ * so the calling thread alone decides whether a run starts. It has no I/O and no clock: {@code
+ * nowNs} is the worker's monotonic time and never decreases between calls.
  *
- * <p>Feed it what arrives, then call {@link #poll} in every turn: that is where messages are sent,
- * also again. Arguments that make no sense are ignored and counted; nothing here throws for
- * anything that a peer can say.
+ * <p>Pass in each incoming message, and call {@link #poll} in every duty cycle to send and resend
+ * messages. Invalid arguments are counted and ignored; no message from a peer causes an exception.
  */
 public final class WorkerProtocol implements SandboxListener {
     private static final long RETRY_REJECTED_NS = 1_000_000_000L;
 
-    /** Incarnations follow one another at most this fast. */
+    /** The minimum time between two incarnations. */
     private static final long NEW_INCARNATION_PAUSE_NS = 100_000_000L;
 
     private final Registration registration;
     private final EventSender events;
     private final ResultStore results;
 
-    /** What has to go out is tried so often. */
+    /** The poll interval while messages are waiting to be sent. */
     private static final long BUSY_POLL_NS = 1_000_000L;
 
-    /** When only time can bring something, as a pulse or the end of the lease. */
+    /** The poll interval while only timers are pending, such as a pulse or the lease's expiry. */
     private static final long QUIET_POLL_NS = 100_000_000L;
 
     private final HeldSandboxes table = new HeldSandboxes();
@@ -71,7 +70,7 @@ public final class WorkerProtocol implements SandboxListener {
     private final LongLeaseDecoder longLease = new LongLeaseDecoder();
 
     /**
-     * @param random for incarnations, nonces and ids of transfers, which are not to be guessed.
+     * @param random the source of incarnations, nonces and transfer ids; must be unpredictable.
      */
     public WorkerProtocol(
             final WorkerSettings settings,
@@ -83,8 +82,8 @@ public final class WorkerProtocol implements SandboxListener {
     }
 
     /**
-     * @param random for incarnations, nonces and ids of transfers, which are not to be guessed.
-     * @param observer told of every incarnation, sandbox and run.
+     * @param random the source of incarnations, nonces and transfer ids; must be unpredictable.
+     * @param observer notified of every incarnation, sandbox and run.
      */
     public WorkerProtocol(
             final WorkerSettings settings,
@@ -126,7 +125,7 @@ public final class WorkerProtocol implements SandboxListener {
 
     // ---- the cluster session
 
-    /** A new cluster session is there. */
+    /** Handles a new cluster session. */
     public void onConnected(final long nowNs) {
         connected = true;
         resync.onConnected();
@@ -136,7 +135,7 @@ public final class WorkerProtocol implements SandboxListener {
         }
     }
 
-    /** The cluster session is gone. The lease goes on to its end. */
+    /** Handles the loss of the cluster session. The lease stays valid until it expires. */
     public void onDisconnected(final long nowNs) {
         connected = false;
         if (registration.state == RegistrationState.REGISTERED
@@ -146,14 +145,14 @@ public final class WorkerProtocol implements SandboxListener {
         reports.abandon();
     }
 
-    /** The session goes on with another leader. */
+    /** Handles a change of leader within the session. */
     public void onNewLeader(final long nowNs, final long term) {
         resync.admit(nowNs, term, 0);
     }
 
     // ---- from the balancer
 
-    /** One message on the current session, whose structure has been checked. */
+    /** Handles a message of the current session. Its structure must already have been checked. */
     public void onBalancerMessage(final long nowNs, final DirectBuffer buffer, final int offset) {
         switch (header.wrap(buffer, offset).templateId()) {
             case LongLeaseDecoder.TEMPLATE_ID -> onLongLease(nowNs, buffer, offset);
@@ -203,7 +202,7 @@ public final class WorkerProtocol implements SandboxListener {
         final long lastCommandIssued = message.lastCommandIssued();
         if (lastCommandIssued < registration.lastCommandApplied
                 || !events.resume(nowNs, message.lastEventApplied())) {
-            clear(nowNs); // the state went back behind what this incarnation has done (rule 2)
+            clear(nowNs); // the cluster has lost state of this incarnation (rule 2)
             return;
         }
         registration.state = RegistrationState.REGISTERED;
@@ -276,10 +275,10 @@ public final class WorkerProtocol implements SandboxListener {
     // ---- from callers
 
     /**
-     * One whole message. A payload is begun, refused, or answered as its token was before (rule
-     * 40); what is not sound is counted, and nothing is thrown for any bytes.
+     * Handles a complete message from a caller. A Run is started, refused, or treated as a
+     * duplicate (rule 40). Malformed messages are counted and never cause an exception.
      *
-     * @param replyTo whom to answer, as {@link WorkerOutput#sendToCaller} is told.
+     * @param replyTo identifies the caller for {@link WorkerOutput#sendToCaller}.
      */
     public void onCallerMessage(
             final long nowNs,
@@ -292,7 +291,7 @@ public final class WorkerProtocol implements SandboxListener {
         }
     }
 
-    /** A message did not decode. */
+    /** Counts a message that could not be decoded. */
     public void onMalformed() {
         registration.counts.malformed++;
     }
@@ -345,12 +344,12 @@ public final class WorkerProtocol implements SandboxListener {
 
     // ---- from the process
 
-    /** Takes the measurements of this worker's CPUs. */
+    /** Returns the listener for this worker's CPU measurements. */
     public LoadListener load() {
         return load;
     }
 
-    /** To be called before the first message. */
+    /** Sets the gate that deduplicates retries. Must be called before the first message. */
     public void admitBy(final AttemptGate gate) {
         registration.gate = gate;
     }
@@ -360,7 +359,11 @@ public final class WorkerProtocol implements SandboxListener {
         drain.begin(nowNs, HaltReason.STOPPED);
     }
 
-    /** Does what is due. @return how much was done, 0: nothing. */
+    /**
+     * Runs due timers and sends pending messages.
+     *
+     * @return the amount of work done, or 0 if idle.
+     */
     public int poll(final long nowNs) {
         if (registration.state == RegistrationState.ENDED) {
             return 0;
@@ -391,8 +394,8 @@ public final class WorkerProtocol implements SandboxListener {
     }
 
     /**
-     * @return time until something may be due, at most this: whoever polls may wait for so long
-     *     when nothing else happens.
+     * @return how long the caller may sleep before the next poll if no message arrives, at most
+     *     {@code mostNs}.
      */
     public long untilDueNs(final long nowNs, final long mostNs) {
         final boolean quiet =
@@ -406,7 +409,7 @@ public final class WorkerProtocol implements SandboxListener {
         return supervisor.untilDueNs(nowNs, bookings.untilDueNs(nowNs, Math.min(mostNs, pollNs)));
     }
 
-    // ---- what others may read, on the same thread
+    // ---- accessors, for the same thread only
 
     public RegistrationState state() {
         return registration.state;
@@ -455,14 +458,14 @@ public final class WorkerProtocol implements SandboxListener {
     }
 
     /**
-     * @return sandboxes that hold anything, also starting, stopping and stuck ones.
+     * @return the number of sandboxes, including starting, stopping and stuck ones.
      */
     public int sandboxes() {
         return table.size();
     }
 
     /**
-     * @return runs that have begun and have not ended, stuck ones too.
+     * @return the number of active runs, including stuck ones.
      */
     public int running() {
         return supervisor.running();
@@ -473,7 +476,7 @@ public final class WorkerProtocol implements SandboxListener {
     }
 
     /**
-     * @return token of the run in a slot that has begun and not ended, 0: none.
+     * @return the token of the slot's active run, or 0 if there is none.
      */
     public long runningToken(final long sandboxId, final int sandboxSlot) {
         final RunSlot slot = table.slot(sandboxId, sandboxSlot);
@@ -488,12 +491,12 @@ public final class WorkerProtocol implements SandboxListener {
         return results.bytes();
     }
 
-    /** Memory of payloads that are being put together, or were a short while ago. */
+    /** Returns the memory held by current and recent payload transfers. */
     public long arrivingBytes() {
         return admission.arrivals.bytes();
     }
 
-    // ---- turns
+    // ---- duty cycle
 
     private int pollGreeting(final long nowNs) {
         if (connected && registrar.isUnanswered(nowNs)) {
@@ -528,8 +531,8 @@ public final class WorkerProtocol implements SandboxListener {
     // ---- incarnations
 
     /**
-     * Declared dead: everything stops, and only then does a new incarnation say Hello (rules 3 and
-     * 25).
+     * Stops all sandboxes after the worker was declared dead. Only then may a new incarnation
+     * register (rules 3 and 25).
      */
     private void clear(final long nowNs) {
         registration.state = RegistrationState.CLEARING;
@@ -564,7 +567,7 @@ public final class WorkerProtocol implements SandboxListener {
         registration.incarnation = incarnation;
         registration.lastCommandApplied = 0;
         registration.highestTokenSeen =
-                0; // holds nothing: what was seen proves nothing about this incarnation
+                0; // tokens seen earlier prove nothing about this incarnation
         registration.cellEpoch = 0;
         registration.confirmDue = false;
         registration.counts.incarnations++;

@@ -5,28 +5,28 @@ import io.berth.wire.PayloadLimits;
 import java.util.function.Consumer;
 
 /**
- * What a worker says of itself, and its bounds. Durations in nanoseconds.
+ * The properties that a worker registers with, and its limits. Durations are in nanoseconds.
  *
- * @param name unique in the cell, 1 to 64 bytes of UTF-8.
+ * @param name unique in the cluster, 1 to 64 bytes of UTF-8.
  * @param endpoint IP literal and port of its payload stream.
  * @param zone 0 to 63.
  * @param memoryMb capacity for sandboxes.
- * @param maxSandboxes most sandboxes at a time.
- * @param maxStuck more stuck sandboxes than this drain and halt the worker.
+ * @param maxSandboxes the maximum number of sandboxes.
+ * @param maxStuck with more stuck sandboxes than this, the worker drains and halts.
  * @param stuckAfterNs a run that ignores its interrupt this long is stuck.
  * @param drainNs how long a graceful stop, and the drain before a halt, waits for runs.
- * @param resendNs an unanswered message is sent again after this.
- * @param confirmNs a command is confirmed within this, by a pulse where nothing else is sent.
- * @param batchWindowNs events that follow a message of events sooner than this are gathered.
- * @param reportIntervalNs time between unasked reports.
+ * @param resendNs an unacknowledged message is resent after this time.
+ * @param confirmNs a command is acknowledged within this time, by a pulse if necessary.
+ * @param batchWindowNs events within this time of the last event message are batched.
+ * @param reportIntervalNs the interval between periodic reports.
  * @param resultKeptNs how long a result is kept without an acknowledgement.
- * @param resultBudgetBytes most bytes of kept results.
- * @param unansweredNs a session that gave no answer for this long is replaced.
- * @param maxPayloadLength most bytes of a payload, and of a result.
- * @param maxPendingEvents events of refusals are dropped above this many unacknowledged ones.
- * @param labels that it carries, separated by commas; empty: none.
- * @param labelsWithRuntimes that it carries instead, unless the cell has no room for them; empty:
- *     the same.
+ * @param resultBudgetBytes the memory budget for kept results.
+ * @param unansweredNs a session that is silent for this long is replaced.
+ * @param maxPayloadLength the size limit of a payload and of a result.
+ * @param maxPendingEvents refusal events are dropped above this many unacknowledged events.
+ * @param labels the worker's labels, separated by commas; may be empty.
+ * @param labelsWithRuntimes the labels to use instead if the cluster has room for them; empty if
+ *     they are the same.
  */
 public record WorkerSettings(
         String name,
@@ -66,12 +66,12 @@ public record WorkerSettings(
         return Drafts.record(WorkerSettings.class, draft);
     }
 
-    /** The same with what this changes. */
+    /** Returns a copy with the given changes. */
     public WorkerSettings with(final Consumer<Draft> change) {
         return Drafts.changed(this, new Draft(), change);
     }
 
-    /** Settings on their way to be others. */
+    /** A mutable copy of the settings, used to build or change them. */
     public static final class Draft {
         public String name;
         public String endpoint;

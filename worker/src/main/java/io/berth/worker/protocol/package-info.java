@@ -1,6 +1,5 @@
 /**
- * What a worker promises the balancer and its callers, without any I/O, clock or thread: the
- * simulation runs these very classes. {@link io.berth.worker.protocol.WorkerProtocol} is the way
- * in.
+ * The worker's protocol with the balancer and with callers. It has no I/O, clock or thread, so the
+ * simulation runs these same classes. Start at {@link io.berth.worker.protocol.WorkerProtocol}.
  */
 package io.berth.worker.protocol;

@@ -17,18 +17,18 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Which requests have run here, and which attempts are barred. Admitting and looking take one lock:
- * either a look finds the run, or the run meets the look's mark.
+ * Records which requests have run on this worker and which attempts are fenced off. Admission and
+ * queries share a lock, so either a query finds the run, or the run finds the query's fence (mark).
  */
 public final class AttemptLedger implements AttemptGate {
-    /** So many fit into a table of 1 MiB. */
+    /** Requests per generation: as many as fit into a hash table of 1 MiB. */
     private static final int GENERATION = 48_000;
 
     private static final int RUN_GENERATIONS = 16;
     private static final int MARK_GENERATIONS = 4;
     private static final int RING_BYTES = 16 << 20;
 
-    /** Larger results have a ring of their own, so that a few do not push out thousands. */
+    /** Larger results go to a separate ring, so that a few can't evict thousands of small ones. */
     private static final int SMALL_BYTES = 16 << 10;
 
     private static final byte[] EMPTY = new byte[0];
@@ -39,7 +39,7 @@ public final class AttemptLedger implements AttemptGate {
     private final ResultRing[] rings;
     private final Long2ObjectHashMap<OpenRun> byRequest = new Long2ObjectHashMap<>();
 
-    /** Only the worker's thread touches it, so runs without an identity take no lock. */
+    /** Used only by the worker's thread, so that runs without a request identity need no lock. */
     private final Long2ObjectHashMap<OpenRun> byToken = new Long2ObjectHashMap<>();
 
     private long streamRoom;
@@ -53,7 +53,7 @@ public final class AttemptLedger implements AttemptGate {
         private final int version;
         private boolean isAwaited;
 
-        /** Null: it was too much. */
+        /** The output streamed so far, or null if it was too large to keep. */
         private ByteArrayOutputStream streamed = new ByteArrayOutputStream(0);
 
         OpenRun(final long request, final int version) {
@@ -62,12 +62,12 @@ public final class AttemptLedger implements AttemptGate {
         }
     }
 
-    /** Takes memory only as requests come. */
+    /** Creates a ledger that allocates its memory only as requests arrive. */
     public AttemptLedger(final NanoClock clock) {
         this(clock, GENERATION, RING_BYTES);
     }
 
-    /** With other bounds: requests in a generation, bytes of a ring. */
+    /** Creates a ledger with the given number of requests per generation and size of each ring. */
     public AttemptLedger(final NanoClock clock, final int generation, final int ringBytes) {
         this.clock = clock;
         ended = new RecentRequests(RUN_GENERATIONS, generation);
@@ -164,7 +164,7 @@ public final class AttemptLedger implements AttemptGate {
         ended.put(clock.nanoTime(), run.request, place);
     }
 
-    /** The route of the control service. */
+    /** Handles an encoded {@link AttemptQuery} that arrived at the control service. */
     public CompletableFuture<byte[]> answer(final byte[] question) {
         try {
             return CompletableFuture.completedFuture(
@@ -176,7 +176,7 @@ public final class AttemptLedger implements AttemptGate {
 
     private synchronized byte[] look(final AttemptQuery look) {
         if (look.workerId() != workerId) {
-            return AttemptStatus.NONE.toBytes(EMPTY); // who was at this address before is meant
+            return AttemptStatus.NONE.toBytes(EMPTY); // meant for a previous worker at this address
         }
         newestRoster = Math.max(newestRoster, look.roster());
         final OpenRun run = byRequest.get(look.request());

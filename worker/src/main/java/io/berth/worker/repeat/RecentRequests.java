@@ -3,7 +3,7 @@ package io.berth.worker.repeat;
 import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 
-/** A number for each of the newest requests. It forgets a generation at a time, and knows when. */
+/** A bounded map from recent requests to numbers. It evicts the oldest generation when full. */
 final class RecentRequests {
     static final long MISSING = Long.MIN_VALUE;
 
@@ -17,7 +17,7 @@ final class RecentRequests {
     private long forgottenNs;
 
     /**
-     * @param each requests in a generation.
+     * @param each the number of requests per generation.
      */
     RecentRequests(final int count, final int each) {
         this.each = each;
@@ -45,7 +45,7 @@ final class RecentRequests {
         return value;
     }
 
-    /** Whether all is here that was put within this time. */
+    /** Whether no entry from the last {@code backNs} nanoseconds has been evicted. */
     boolean reaches(final long nowNs, final long backNs) {
         return !hasForgotten || nowNs - forgottenNs > backNs;
     }

@@ -3,9 +3,9 @@ package io.berth.worker.repeat;
 import io.berth.repeat.PastRun;
 import java.nio.ByteBuffer;
 
-/** The newest results, outside the heap: a collector would copy each of them again and again. */
+/** A ring buffer of recent results. It is off-heap so that garbage collections don't copy them. */
 final class ResultRing {
-    /** The position of what was not kept. */
+    /** The position returned for a result that could not be stored. */
     static final long NOWHERE = -1;
 
     private final int capacity;
@@ -17,7 +17,7 @@ final class ResultRing {
     }
 
     /**
-     * @return its position.
+     * @return the position to pass to {@link #get}.
      */
     long add(final PastRun run) {
         final byte[] head = run.head();
@@ -47,7 +47,7 @@ final class ResultRing {
     }
 
     /**
-     * @return null: newer ones have its place.
+     * @return null if the result was not stored or has been overwritten.
      */
     byte[] get(final long position) {
         if (position == NOWHERE || end - position > capacity) {

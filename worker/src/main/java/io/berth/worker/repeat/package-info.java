@@ -1,2 +1,2 @@
-/** What a worker remembers so that a request that is sent again runs once. */
+/** A worker's record of recent requests and results, which keeps a retry from running twice. */
 package io.berth.worker.repeat;
