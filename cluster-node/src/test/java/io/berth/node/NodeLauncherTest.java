@@ -159,6 +159,7 @@ class NodeLauncherTest {
                             .allMatch(
                                     line ->
                                             line.contains(" leads ")
+                                                    || line.endsWith("is no longer the leader")
                                                     || line.contains(": settings ")),
                     second.err());
             assertFalse(Files.exists(aeronDir));

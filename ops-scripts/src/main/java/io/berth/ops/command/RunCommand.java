@@ -88,7 +88,7 @@ public final class RunCommand extends ReportingCommand {
     @Option(
             names = "--url",
             description =
-                    "Print the function's URL instead of invoking it. A public URL is created if there is none.")
+                    "Print the function's URL instead of invoking it. It is created if there is none.")
     private boolean url;
 
     @Mixin private CodeOptions process;
