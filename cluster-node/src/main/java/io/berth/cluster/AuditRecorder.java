@@ -109,7 +109,7 @@ final class AuditRecorder implements AuditRecords.Reader {
         attempt = null;
     }
 
-    /** Takes a message whose structure is sound. */
+    /** Remembers the access key for which a session makes one change. The message must be valid. */
     void onBehalfOf(final long sessionId, final OnBehalfOfDecoder message) {
         final long correlationId = message.correlationId();
         final String accessKey = message.accessKey();

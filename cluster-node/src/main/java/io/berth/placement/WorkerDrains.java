@@ -318,7 +318,10 @@ public final class WorkerDrains {
         cell.set(CellTable.ZONE_CURSOR, worker < workers.highWater() ? worker : NONE);
     }
 
-    /** Ahead of the cursor, so that no worker loses its warm pool and stays ACTIVE. */
+    /**
+     * Drains a worker of an evacuated zone before the scan of that zone reaches it. Otherwise it
+     * could lose its idle sandboxes while it is still ACTIVE.
+     */
     void bringInLine(final int worker) {
         if (state.isActive(worker) && state.isEvacuated(worker)) {
             hold(worker, BY_ZONE);

@@ -319,7 +319,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         }
     }
 
-    /** After the driver. */
+    /** Must be called after the media driver is closed. */
     @Override
     public void close() {
         try {

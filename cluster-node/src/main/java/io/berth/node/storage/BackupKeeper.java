@@ -28,7 +28,7 @@ public final class BackupKeeper implements AutoCloseable {
     private static final long LOOK_MS = 1_000;
     private static final long JOIN_MS = 1_000;
 
-    /** A cell that has just begun, or changed its leader, is left alone. */
+    /** How long a node must have led before it requests a snapshot for a backup. */
     private static final long LEADS_FIRST_S = 600;
 
     private static final long RETRY_S = 60;

@@ -173,7 +173,10 @@ public final class CellTable extends RecordTable {
     /** Record of the part that the walk comes to next. */
     public static final IntColumn MARK_AT = ROW.int32("markAt");
 
-    /** Highest token that a refused Hello showed since the last raise. */
+    /**
+     * The highest token in a Hello that was refused for ids that this state never issued. Raising
+     * the epoch resets it.
+     */
     public static final LongColumn HIGHEST_TOKEN_SHOWN = ROW.word("highestTokenShown");
 
     /** Hellos of workers since the last raise that showed numbers never issued. */

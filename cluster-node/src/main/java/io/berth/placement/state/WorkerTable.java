@@ -175,7 +175,9 @@ public final class WorkerTable extends RecordTable {
     /** Times that a good start has ended a row of failed ones there. */
     public static final IntColumn CLEARINGS = ROW.int32("clearings");
 
-    /** Most {@link #RECENTS}. */
+    /**
+     * The upper limit of {@link #RECENTS}, the idle sandboxes that are not yet in eviction order.
+     */
     static final int MAX_RECENT = 30;
 
     static {

@@ -37,7 +37,7 @@ public final class CallJournal {
     /** Notes of each sort; a power of two. */
     static final int NOTES = 4_096;
 
-    /** Calls of a function that are told, beside its refusals. */
+    /** How many recent calls of a function are reported, not counting rejected ones. */
     private static final int LAST_CALLS = 8;
 
     private final PlacementCore core;

@@ -36,7 +36,7 @@ final class FunctionUrls {
         }
     }
 
-    /** Returns the URLs that exist with their auth types, by NAME or NAME:ALIAS. */
+    /** Maps NAME or NAME:ALIAS to a line with its URL and who can call it. */
     Map<String, String> describe() {
         final StoredUrl own = find(null);
         final Map<String, StoredUrl> all = new LinkedHashMap<>(Map.of(read.name(), own));

@@ -113,7 +113,7 @@ public final class TenantsCommand {
             Names.check("TENANT", name);
             Checks.check(
                     concurrency != null || weight != null || maxQueued != null || setsQuota(),
-                    "nothing to set: give --concurrency, --weight or --max-queued");
+                    "nothing to set: give --concurrency, --weight, --max-queued or a quota");
             Checks.range("--concurrency", concurrency, 0, Integer.MAX_VALUE);
             Checks.range("--weight", weight, 1, 10_000);
             Checks.range("--max-queued", maxQueued, 0, 1 << 20);

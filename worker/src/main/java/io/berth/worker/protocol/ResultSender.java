@@ -169,7 +169,10 @@ final class ResultSender {
         return work + collectors.poll(registration.settings.resultBudgetBytes());
     }
 
-    /** Drops results to meet the budget, newest first, as older ones are closer to completion. */
+    /**
+     * While over budget, drops the results of silent callers, newest first. Far over budget, it
+     * also drops results that are being fetched.
+     */
     private void makeRoom(final long nowNs) {
         final long budget = registration.settings.resultBudgetBytes();
         for (int i = underWay.size() - 1; i >= 0 && bytes > budget; i--) {
