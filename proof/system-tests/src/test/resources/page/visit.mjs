@@ -206,7 +206,7 @@ async function outlivesLeaderAndConnection() {
   const leader = (await page.innerText("#leader")).match(/\d+/)?.[0];
   await page.click("#pause");
   process.kill(Number(leaderPid), "SIGKILL");
-  await see("#leader", new RegExp(`Node [^${leader}] leads`));
+  await see("#leader", new RegExp(`Leader: node [^${leader}]`));
 
   await page.context().setOffline(true);
   await see("#state", "As of");
