@@ -64,7 +64,6 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     private long malformed;
     private long sessions;
     private boolean seeking;
-    private boolean isDoubted;
     private long failedAttempts;
     private String lastFailure = "";
     private boolean sessionsTaken;
@@ -190,27 +189,6 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         if (cluster != null && !seeking) {
             seeking = true;
             retryAtNs = timeNs;
-        }
-    }
-
-    /**
-     * Like {@link #reconnect}, but keeps the current session until another one is open. If the
-     * current one shows a sign of life first, the handler is told that it is connected again.
-     *
-     * <p>A session that is closed during an election stays open in the new leader until it times
-     * out. If all workers replaced theirs then, they would need twice as many sessions as the
-     * cluster has.
-     */
-    public void doubt(final long timeNs) {
-        isDoubted = cluster != null;
-        seek(timeNs);
-    }
-
-    private void endDoubt(final long clusterSessionId) {
-        if (isDoubted) {
-            isDoubted = false;
-            heard();
-            handler.onConnected(nowNs, clusterSessionId, cluster.leadershipTermId());
         }
     }
 
@@ -401,7 +379,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         retryAtNs = nowNs + around(retryDelayNs);
         // A peer that still has a session retries slowly, so as not to add to an overload.
         retryDelayNs =
-                cluster == null || isDoubted
+                cluster == null
                         ? Math.min(2 * retryDelayNs, LONGEST_RETRY_NS)
                         : LONGEST_SEEK_RETRY_NS;
         if (refusal.isEmpty()) {
@@ -418,7 +396,6 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         CloseHelper.quietClose(cluster);
         cluster = null;
         seeking = false;
-        isDoubted = false;
         retryDelayNs = FIRST_RETRY_NS;
         retryAtNs = nowNs + around(FIRST_RETRY_NS);
         handler.onDisconnected(nowNs);
@@ -445,7 +422,6 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
                 malformed++;
                 return;
             }
-            endDoubt(clusterSessionId);
             messageHeader.wrap(buffer, offset);
             handler.onMessage(nowNs, messageHeader.templateId(), buffer, offset, length);
         }
@@ -459,7 +435,6 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
             hasSaidVersion = false;
             owesResumption = resumption != null;
             handler.onNewLeader(nowNs, leadershipTermId);
-            endDoubt(clusterSessionId);
         }
     }
 }

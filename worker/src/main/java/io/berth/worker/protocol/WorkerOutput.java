@@ -48,11 +48,6 @@ public interface WorkerOutput {
     /** Closes the cluster session, which has been silent for too long, and connects again. */
     void reconnect();
 
-    /** Reports that the lease has expired. The session may still work, as after a long election. */
-    default void doubtSession() {
-        reconnect();
-    }
-
     /** Reports that the balancer rejected the registration, permanently or for this attempt. */
     default void helloRejected(RejectReason reason) {}
 

@@ -500,8 +500,7 @@ public final class WorkerProtocol implements SandboxListener {
 
     private int pollGreeting(final long nowNs) {
         if (connected && registrar.isUnanswered(nowNs)) {
-            leaveSession();
-            registration.output.reconnect();
+            replaceSession();
             return 1;
         }
         return registrar.poll(nowNs);
@@ -511,8 +510,7 @@ public final class WorkerProtocol implements SandboxListener {
         if (registration.lease.isForsaken(nowNs)
                 || nowNs - registration.lease.answeredSendNs()
                         >= registration.settings.unansweredNs()) {
-            leaveSession();
-            registration.output.doubtSession();
+            replaceSession();
             return 1;
         }
         int work = resync.poll(nowNs);
@@ -522,10 +520,11 @@ public final class WorkerProtocol implements SandboxListener {
         return work + reports.poll(nowNs) + pulses.poll(nowNs, events.lastAdded());
     }
 
-    private void leaveSession() {
+    private void replaceSession() {
         connected = false;
         registration.state = RegistrationState.DISCONNECTED;
         reports.abandon();
+        registration.output.reconnect();
     }
 
     // ---- incarnations

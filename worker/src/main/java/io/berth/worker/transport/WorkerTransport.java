@@ -95,11 +95,6 @@ public final class WorkerTransport implements WorkerOutput {
     }
 
     @Override
-    public void doubtSession() {
-        link.doubt(clock.nanoTime());
-    }
-
-    @Override
     public void halt(final HaltReason reason) {
         halt.accept(reason);
     }

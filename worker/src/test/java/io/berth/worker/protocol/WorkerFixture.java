@@ -110,7 +110,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     boolean macGood = true;
     int goodbyes;
     int reconnects;
-    int doubts;
+
     HaltReason halted;
     long nowNs = 1_000 * MS;
     long timeoutNs = 1_000 * MS;
@@ -457,12 +457,6 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
                         message.last() == BooleanType.TRUE,
                         message.lastEventSent(),
                         slots));
-    }
-
-    @Override
-    public void doubtSession() {
-        doubts++;
-        reconnect();
     }
 
     @Override

@@ -354,8 +354,6 @@ class WorkerRegistrationTest {
         assertEquals(0, worker.reconnects, "it still tries");
         worker.after(100);
         assertEquals(1, worker.reconnects, "the grace of 3 s is still to come");
-        assertEquals(
-                1, worker.doubts, "it keeps the session meanwhile, in case an election is slow");
     }
 
     @Test
