@@ -18,7 +18,7 @@
   <modules>
     <module>sbe-schemas</module>
     <module>media-driver</module>
-    <module>metrics</module>
+    <module>control</module>
     <module>isolation</module>
     <module>client</module>
     <module>code-store</module>
@@ -80,7 +80,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>media-driver</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.berth</groupId><artifactId>metrics</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>control</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>isolation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId><version>${project.version}</version></dependency>

@@ -10,7 +10,7 @@
   <artifactId>code-store</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
     <!-- For Deployment alone, whose users are clients; nodes do without. -->
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

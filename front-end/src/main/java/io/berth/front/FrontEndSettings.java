@@ -2,8 +2,8 @@ package io.berth.front;
 
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientSettings;
-import io.berth.client.transport.IngressEndpoints;
 import io.berth.config.ConfigurationException;
+import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
 import io.berth.front.access.AccessKeys;
 import io.berth.front.http.HttpLimits;

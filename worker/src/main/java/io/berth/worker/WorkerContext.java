@@ -1,7 +1,7 @@
 package io.berth.worker;
 
-import io.berth.client.transport.IngressEndpoints;
 import io.berth.config.ConfigurationException;
+import io.berth.config.IngressEndpoints;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
 import io.berth.metrics.HttpAddress;

@@ -3,7 +3,7 @@ package io.berth.worker;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.berth.client.transport.IngressEndpoints;
+import io.berth.config.IngressEndpoints;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;

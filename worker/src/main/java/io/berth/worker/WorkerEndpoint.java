@@ -1,7 +1,7 @@
 package io.berth.worker;
 
-import io.berth.client.transport.IngressEndpoints;
 import io.berth.config.AddressText;
+import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -3,6 +3,7 @@ package io.berth.client.transport;
 import io.aeron.Aeron;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
+import io.berth.config.IngressEndpoints;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 

@@ -1,5 +1,6 @@
 package io.berth.client.transport;
 
+import io.berth.config.IngressEndpoints;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.berth.ops.cluster;
 
-import io.berth.client.transport.IngressEndpoints;
 import io.berth.client.transport.KeyFinder;
 import io.berth.config.BackgroundThread;
+import io.berth.config.IngressEndpoints;
 import io.berth.node.RestartMode;
 import io.berth.node.control.ControlClient;
 import io.berth.node.control.NodeControl;

@@ -1,6 +1,6 @@
 package io.berth.ops.command;
 
-import io.berth.client.transport.IngressEndpoints;
+import io.berth.config.IngressEndpoints;
 import io.berth.ops.UserError;
 
 /**

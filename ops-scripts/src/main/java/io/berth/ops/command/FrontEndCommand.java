@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
-import io.berth.client.transport.IngressEndpoints;
 import io.berth.config.ConfigurationException;
+import io.berth.config.IngressEndpoints;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;

@@ -1,6 +1,6 @@
 package io.berth.ops.command;
 
-import io.berth.client.transport.IngressEndpoints;
+import io.berth.config.IngressEndpoints;
 import io.berth.ops.Subcommands;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;

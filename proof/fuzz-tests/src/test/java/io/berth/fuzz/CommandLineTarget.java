@@ -1,8 +1,8 @@
 package io.berth.fuzz;
 
 import io.berth.client.CallId;
-import io.berth.client.transport.IngressEndpoints;
 import io.berth.client.transport.PayloadChannels;
+import io.berth.config.IngressEndpoints;
 import io.berth.ops.CommandLines;
 import io.berth.ops.UserError;
 import io.berth.ops.install.HostAddress;

@@ -7,10 +7,11 @@
     <artifactId>berth</artifactId>
     <version>0.3.0-SNAPSHOT</version>
   </parent>
-  <artifactId>metrics</artifactId>
+  <artifactId>control</artifactId>
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

@@ -1,6 +1,5 @@
-package io.berth.client.transport;
+package io.berth.config;
 
-import io.berth.config.AddressText;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -61,7 +60,7 @@ public final class IngressEndpoints {
     }
 
     /** Corrects the list once a node has reported its id, by swapping the two guessed ids. */
-    static String identified(final String endpoints, final String address, final int id) {
+    public static String identified(final String endpoints, final String address, final int id) {
         final String[] all = endpoints.split(",");
         String former = null;
         for (final String endpoint : all) {
@@ -88,7 +87,7 @@ public final class IngressEndpoints {
      * Returns the nodes to try in attempt {@code turn}, counted from 0: first all, then all but
      * one, then only one, with a different node each time, and then all again.
      */
-    static String ofTurn(final String endpoints, final int turn) {
+    public static String ofTurn(final String endpoints, final int turn) {
         final String[] all = endpoints.split(",", -1);
         final int place = turn % (2 * all.length + 1) - 1;
         if (place < 0 || all.length == 1) {
