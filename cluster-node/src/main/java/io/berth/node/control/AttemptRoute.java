@@ -3,6 +3,9 @@ package io.berth.node.control;
 import io.berth.cluster.ServiceWindow;
 import io.berth.cluster.WorkerContact;
 import io.berth.control.ControlException;
+import io.berth.control.ControlRequest;
+import io.berth.control.ControlRoute;
+import io.berth.control.WorkerControlClient;
 import io.berth.placement.view.CallJournal;
 import io.berth.repeat.AttemptQuery;
 import io.berth.repeat.AttemptStatus;
@@ -88,7 +91,8 @@ public final class AttemptRoute implements ControlRoute {
         for (final WorkerContact one : workers) {
             open.add(
                     WorkerControlClient.ask(
-                                    one,
+                                    one.address(),
+                                    one.key(),
                                     AttemptQuery.PATH,
                                     look.to(one.worker().id()).toBytes(),
                                     LIMIT)

@@ -4,6 +4,8 @@ import io.berth.cluster.AuditLog;
 import io.berth.cluster.ServiceCounters;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
+import io.berth.control.ControlRequest;
+import io.berth.control.ControlRoute;
 import io.berth.node.BerthNode;
 import io.berth.node.NodeOperations;
 import io.berth.schemas.protocol.KeyRole;

@@ -3,6 +3,8 @@ package io.berth.node.control;
 import io.berth.cluster.ServiceWindow;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
+import io.berth.control.ControlRequest;
+import io.berth.control.ControlRoute;
 import io.berth.logs.LogQuery;
 import io.berth.placement.view.FunctionIds;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import io.berth.code.CodeQuota;
 import io.berth.code.CodeStore;
 import io.berth.code.Manifest;
 import io.berth.control.ControlException;
+import io.berth.control.ControlRequest;
 import io.berth.control.Fields;
 import io.berth.node.NodeConfiguration;
 import io.berth.schemas.protocol.KeyRole;

@@ -7,6 +7,8 @@ import io.berth.code.CodeStore;
 import io.berth.code.Manifest;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
+import io.berth.control.ControlRequest;
+import io.berth.control.ControlRoute;
 import io.berth.placement.view.FunctionListing;
 import io.berth.schemas.protocol.SandboxKind;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.berth.node.control;
 
 import io.berth.cluster.WorkerContact;
 import io.berth.control.ControlJson;
+import io.berth.control.WorkerControlClient;
 import io.berth.logs.LogPage;
 import io.berth.logs.LogQuery;
 import io.berth.logs.NewestLines;
@@ -75,7 +76,8 @@ final class LogGatherer {
                 isDead(contact)
                         ? CompletableFuture.failedFuture(
                                 new IOException("the cluster has declared it dead"))
-                        : WorkerControlClient.ask(contact, LogQuery.PATH, question, LIMIT);
+                        : WorkerControlClient.ask(
+                                contact.address(), contact.key(), LogQuery.PATH, question, LIMIT);
         answer.whenComplete((any, problem) -> arrived.add(() -> read(contact, answer)));
     }
 
@@ -87,7 +89,9 @@ final class LogGatherer {
             lines.add(answer.lines(), answer.cut());
             cursor.put(contact.worker().name(), answer.untilMs());
         } catch (final IOException | CompletionException problem) {
-            unanswered.put(contact.worker().name(), WorkerControlClient.reason(contact, problem));
+            unanswered.put(
+                    contact.worker().name(),
+                    WorkerControlClient.reason(contact.address(), problem));
         }
     }
 }

@@ -3,6 +3,8 @@ package io.berth.node.control;
 import io.berth.cluster.ServiceWindow;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
+import io.berth.control.ControlRequest;
+import io.berth.control.ControlRoute;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStatus;

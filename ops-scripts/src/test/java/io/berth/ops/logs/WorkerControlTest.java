@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.WorkerContact;
+import io.berth.control.WorkerControlClient;
 import io.berth.metrics.HttpServers;
-import io.berth.node.control.WorkerControlClient;
 import io.berth.placement.view.CellDirectory;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.transport.FreePorts;
@@ -171,7 +171,7 @@ class WorkerControlTest {
                             Exception.class, () -> read(ask(KEY, "/echo", Duration.ofMillis(700))));
             assertEquals(
                     "no answer in time from TCP " + endpoint,
-                    WorkerControlClient.reason(contact(KEY), problem));
+                    WorkerControlClient.reason(address(), problem));
         } finally {
             stalling.stop(0);
         }
@@ -195,21 +195,22 @@ class WorkerControlTest {
         return http.getResponseCode();
     }
 
-    private WorkerContact contact(final KeyFile.Entry key) {
+    private String address() {
         return new WorkerContact(
-                new CellDirectory.Worker(
-                        1, "w", "127.0.0.1:" + (address.getPort() - 1), WorkerState.ACTIVE),
-                key);
+                        new CellDirectory.Worker(
+                                1, "w", "127.0.0.1:" + (address.getPort() - 1), WorkerState.ACTIVE),
+                        KEY)
+                .address();
     }
 
     private CompletableFuture<InputStream> ask(
             final KeyFile.Entry key, final String path, final Duration limit) {
-        return WorkerControlClient.ask(contact(key), path, QUESTION, limit);
+        return WorkerControlClient.ask(address(), key, path, QUESTION, limit);
     }
 
     private String reason(final CompletableFuture<InputStream> asked) {
         return WorkerControlClient.reason(
-                contact(KEY), assertThrows(ExecutionException.class, asked::get).getCause());
+                address(), assertThrows(ExecutionException.class, asked::get).getCause());
     }
 
     private static byte[] read(final CompletableFuture<InputStream> asked) throws Exception {

@@ -1,9 +1,6 @@
-package io.berth.node.control;
+package io.berth.control;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.berth.control.ControlException;
-import io.berth.control.ControlGate;
-import io.berth.control.Fields;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.Grant;
 import java.io.IOException;
@@ -24,7 +21,7 @@ public final class ControlRequest {
     }
 
     /** Null: the asker is not known, and the cell requires no keys. */
-    Grant grant() {
+    public Grant grant() {
         return grant;
     }
 
@@ -33,14 +30,14 @@ public final class ControlRequest {
     }
 
     /** Operators pass, too. */
-    void requireOwner(final String tenant) throws ControlException {
+    public void requireOwner(final String tenant) throws ControlException {
         require(
                 known -> known.role() == KeyRole.OWNER && known.tenants().contains(tenant),
                 "the key of an owner of tenant " + tenant);
     }
 
     /** Owners and operators pass, too. */
-    void requireCaller(final String tenant) throws ControlException {
+    public void requireCaller(final String tenant) throws ControlException {
         require(
                 known -> known.tenants().contains(tenant),
                 "the key of a caller of tenant " + tenant);
@@ -56,7 +53,7 @@ public final class ControlRequest {
     }
 
     /** Empty where there is none. */
-    String parameter(final String name) {
+    public String parameter(final String name) {
         final String query = exchange.getRequestURI().getRawQuery();
         for (final String pair : (query == null ? "" : query).split("&")) {
             if (pair.startsWith(name + '=')) {
@@ -70,8 +67,18 @@ public final class ControlRequest {
         return Fields.parse(parameter(name));
     }
 
+    /** Returns the whole query string, for the routes that take one unnamed argument. */
+    public String query() {
+        return exchange.getRequestURI().getQuery();
+    }
+
+    /** Returns the IP address that the request came from. */
+    public String remoteHost() {
+        return exchange.getRemoteAddress().getAddress().getHostAddress();
+    }
+
     /** Can be had once, within 10 s of the request; empty where there is none. */
-    byte[] body() throws IOException {
+    public byte[] body() throws IOException {
         return ControlGate.body(exchange);
     }
 
@@ -79,17 +86,28 @@ public final class ControlRequest {
         answer(fields.toBytes());
     }
 
-    void answer(final byte[] bytes) throws IOException {
-        send(exchange, HttpURLConnection.HTTP_OK, bytes);
+    public void answer(final byte[] bytes) throws IOException {
+        send(exchange, HttpURLConnection.HTTP_OK, "text/plain", bytes);
+    }
+
+    /** Responds with a record as JSON. */
+    public void answerJson(final Object value) throws IOException {
+        send(exchange, HttpURLConnection.HTTP_OK, "application/json", ControlJson.write(value));
     }
 
     /** Begins an answer of any length, which ends when the route returns. */
-    OutputStream stream() throws IOException {
+    public OutputStream stream() throws IOException {
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
         return exchange.getResponseBody();
     }
 
-    static void send(final HttpExchange exchange, final int status, final byte[] bytes)
+    static void refuse(final HttpExchange exchange, final int status, final String reason)
+            throws IOException {
+        send(exchange, status, "text/plain", new Fields().with("error", reason).toBytes());
+    }
+
+    private static void send(
+            final HttpExchange exchange, final int status, final String type, final byte[] bytes)
             throws IOException {
         if ("HEAD".equals(exchange.getRequestMethod())) {
             exchange.sendResponseHeaders(status, -1);
@@ -97,7 +115,7 @@ public final class ControlRequest {
         }
         // An asker that is still sending would see a broken connection instead of the answer.
         exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
-        exchange.getResponseHeaders().set("Content-Type", "text/plain");
+        exchange.getResponseHeaders().set("Content-Type", type);
         exchange.sendResponseHeaders(status, bytes.length);
         try (OutputStream out = exchange.getResponseBody()) {
             out.write(bytes);

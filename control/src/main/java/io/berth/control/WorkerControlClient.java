@@ -1,6 +1,6 @@
-package io.berth.node.control;
+package io.berth.control;
 
-import io.berth.cluster.WorkerContact;
+import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,18 +35,21 @@ public final class WorkerControlClient {
                     .connectTimeout(CONNECT)
                     .build();
 
-    private final WorkerContact contact;
+    private final String address;
+    private final KeyFile.Entry key;
     private final String path;
     private final byte[] question;
     private final Duration limit;
     private final CompletableFuture<InputStream> answer = new CompletableFuture<>();
 
     private WorkerControlClient(
-            final WorkerContact contact,
+            final String address,
+            final KeyFile.Entry key,
             final String path,
             final byte[] question,
             final Duration limit) {
-        this.contact = contact;
+        this.address = address;
+        this.key = key;
         this.path = path;
         this.question = question;
         this.limit = limit;
@@ -59,14 +62,16 @@ public final class WorkerControlClient {
      *     hangs up. {@link #reason} puts a failure into words.
      */
     public static CompletableFuture<InputStream> ask(
-            final WorkerContact contact,
+            final String address,
+            final KeyFile.Entry key,
             final String path,
             final byte[] question,
             final Duration limit) {
-        if (contact.key() == null) {
+        if (key == null) {
             return CompletableFuture.failedFuture(new IOException("this node has no key for it"));
         }
-        final WorkerControlClient call = new WorkerControlClient(contact, path, question, limit);
+        final WorkerControlClient call =
+                new WorkerControlClient(address, key, path, question, limit);
         try {
             call.attempt(true);
         } catch (final IllegalArgumentException badEndpoint) {
@@ -76,8 +81,8 @@ public final class WorkerControlClient {
     }
 
     /** Why a worker has not answered, in a few words. */
-    public static String reason(final WorkerContact contact, final Throwable problem) {
-        final String port = "TCP " + contact.address();
+    public static String reason(final String address, final Throwable problem) {
+        final String port = "TCP " + address;
         for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
             if (cause instanceof TimeoutException || cause instanceof HttpTimeoutException) {
                 return "no answer in time from " + port;
@@ -98,7 +103,7 @@ public final class WorkerControlClient {
     }
 
     private void attempt(final boolean isFirst) {
-        final URI uri = URI.create("http://" + contact.address() + path);
+        final URI uri = URI.create("http://" + address + path);
         send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
                 .thenCompose(
                         greeting ->
@@ -150,10 +155,8 @@ public final class WorkerControlClient {
                                                 "the server at its port is not a Berth worker"));
         return HttpRequest.newBuilder(uri)
                 .header(NodeProof.CHALLENGE, challenge)
-                .header(NodeProof.KEY_ID, Long.toString(contact.key().keyId()))
-                .header(
-                        NodeProof.PROOF,
-                        NodeProof.of(contact.key().key(), challenge, path, question))
+                .header(NodeProof.KEY_ID, Long.toString(key.keyId()))
+                .header(NodeProof.PROOF, NodeProof.of(key.key(), challenge, path, question))
                 .POST(HttpRequest.BodyPublishers.ofByteArray(question))
                 .build();
     }

@@ -1,4 +1,4 @@
-package io.berth.node.control;
+package io.berth.control;
 
 import java.io.IOException;
 
