@@ -2,6 +2,7 @@ package io.berth.node;
 
 import io.berth.cluster.EntrySkip;
 import io.berth.config.ConfigurationException;
+import io.berth.config.IngressEndpoints;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
 import io.berth.control.ControlChannel;
@@ -229,7 +230,8 @@ public record NodeConfiguration(
     public List<ControlChannel> otherNodes(final Supplier<Identity> key) {
         return members.stream()
                 .filter(member -> member.id() != nodeId)
-                .flatMap(member -> ControlChannel.to(member.ingress(), key).stream())
+                .flatMap(member -> IngressEndpoints.addresses(member.ingress()).stream())
+                .map(address -> new ControlChannel(address, key))
                 .toList();
     }
 

@@ -1,7 +1,9 @@
 package io.berth.code;
 
+import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
+import io.berth.control.Fields;
 import io.berth.control.Sha256;
 import io.berth.wire.Identity;
 import java.io.ByteArrayInputStream;
@@ -10,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -47,15 +49,7 @@ public final class CodeClient implements CodeSource {
     private static final int ATTEMPTS = 5;
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Supplier<Identity> key;
-
-    /** Those that were given or learned; who has failed last is last. */
-    private final Map<String, ControlChannel> nodes = new LinkedHashMap<>();
-
-    /** Something that is asked of a node. */
-    interface Question<T> {
-        T ask(ControlChannel node) throws IOException;
-    }
+    private final AnyNode nodes;
 
     /**
      * Connects to nothing yet.
@@ -64,8 +58,11 @@ public final class CodeClient implements CodeSource {
      * @param key of an owner, a worker or an operator; gives null where there is none.
      */
     public CodeClient(final String ingress, final Supplier<Identity> key) {
-        this.key = key;
-        learn(ingress);
+        nodes = new AnyNode(ingress, key);
+        // A random order spreads the workers' downloads over the nodes.
+        final List<ControlChannel> order = new ArrayList<>(nodes.known());
+        Collections.shuffle(order);
+        order.forEach(nodes::tryLast);
     }
 
     /** Stores a document, and returns its digest. Nodes keep it while their state names it. */
@@ -80,8 +77,8 @@ public final class CodeClient implements CodeSource {
                         document.length,
                         true,
                         () -> new ByteArrayInputStream(document),
-                        this::learn)
-                .run(known());
+                        nodes)
+                .run();
         return code.digest();
     }
 
@@ -92,8 +89,8 @@ public final class CodeClient implements CodeSource {
                         archive.bytes(),
                         false,
                         () -> Files.newInputStream(archive.file()),
-                        this::learn)
-                .run(known());
+                        nodes)
+                .run();
     }
 
     @Override
@@ -140,20 +137,12 @@ public final class CodeClient implements CodeSource {
         }
     }
 
-    private <T> T fromAny(final CodeKey code, final Question<T> question) throws IOException {
+    private <T> T fromAny(final CodeKey code, final AnyNode.Request<T> request) throws IOException {
         final Map<String, IOException> failures = new TreeMap<>();
         for (int attempt = 0; ; attempt++) {
-            for (ControlChannel node = next(failures.keySet());
-                    node != null;
-                    node = next(failures.keySet())) {
-                try {
-                    return question.ask(node);
-                } catch (final FileSystemException local) {
-                    throw local; // No other node can help with that.
-                } catch (final IOException e) {
-                    failures.put(node.address(), e);
-                    onFailure(node, e);
-                }
+            final Optional<T> result = nodes.first(node -> send(request, node), failures);
+            if (result.isPresent()) {
+                return result.get();
             }
             if (failures.values().stream().noneMatch(CodeClient::mayPass) || !pause(attempt)) {
                 throw failure("no node can provide " + code, failures);
@@ -162,37 +151,31 @@ public final class CodeClient implements CodeSource {
         }
     }
 
-    /** A node that lacks a sound copy knows who else may have it. */
-    private void onFailure(final ControlChannel node, final IOException failure) {
-        synchronized (this) {
-            nodes.put(node.address(), nodes.remove(node.address()));
-        }
-        if (ControlException.is(failure, ControlException.NOT_FOUND)) {
-            try {
-                learn(node.ask(NODES, null, SILENCE_MS).text("ingress"));
-            } catch (final IOException ignored) {
-                // Its first failure is the one to tell.
+    /** A node that has no intact copy is asked for the other nodes, which may have one. */
+    private <T> T send(final AnyNode.Request<T> request, final ControlChannel node)
+            throws IOException {
+        try {
+            return request.send(node);
+        } catch (final ControlException failure) {
+            if (failure.status() == ControlException.NOT_FOUND) {
+                try {
+                    learn(nodes, node.ask(NODES, null, SILENCE_MS));
+                } catch (final IOException ignored) {
+                    // The first failure is the one to report.
+                }
             }
+            throw failure;
         }
     }
 
-    private ControlChannel next(final Set<String> asked) {
-        return known().stream()
-                .filter(node -> !asked.contains(node.address()))
-                .findFirst()
-                .orElse(null);
-    }
-
-    private synchronized List<ControlChannel> known() {
-        return List.copyOf(nodes.values());
-    }
-
-    /** Returns the nodes of this list. By chance in order, so that workers ask different ones. */
-    private synchronized List<ControlChannel> learn(final String ingress) {
-        final List<ControlChannel> named = new ArrayList<>(ControlChannel.to(ingress, key));
-        Collections.shuffle(named);
-        named.replaceAll(node -> nodes.computeIfAbsent(node.address(), address -> node));
-        return named;
+    /** Adds the nodes that a response to {@link #NODES} names, and returns them. */
+    static List<ControlChannel> learn(final AnyNode nodes, final Fields response)
+            throws IOException {
+        try {
+            return nodes.learn(response.text("ingress"));
+        } catch (final IllegalArgumentException malformed) {
+            throw new IOException(malformed.getMessage(), malformed);
+        }
     }
 
     /** A node that is starting says so; one with too many connections closes the next. */

@@ -1,6 +1,7 @@
 package io.berth.code;
 
 import io.berth.config.BackgroundThread;
+import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.Fields;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /** Sends one file to all nodes at once, and waits until most of them have it on their disks. */
 final class MajorityUpload {
@@ -28,7 +28,7 @@ final class MajorityUpload {
     private final long length;
     private final boolean isDocument;
     private final Content content;
-    private final Function<String, List<ControlChannel>> learn;
+    private final AnyNode nodes;
 
     // Guarded by this.
     private final Set<String> addresses = new HashSet<>();
@@ -43,24 +43,21 @@ final class MajorityUpload {
         InputStream open() throws IOException;
     }
 
-    /**
-     * @param learn gives the nodes of a list of endpoints.
-     */
     MajorityUpload(
             final CodeKey code,
             final long length,
             final boolean isDocument,
             final Content content,
-            final Function<String, List<ControlChannel>> learn) {
+            final AnyNode nodes) {
         this.code = code;
         this.length = length;
         this.isDocument = isDocument;
         this.content = content;
-        this.learn = learn;
+        this.nodes = nodes;
     }
 
-    synchronized void run(final List<ControlChannel> known) throws IOException {
-        known.forEach(this::start);
+    synchronized void run() throws IOException {
+        nodes.known().forEach(this::start);
         try {
             while (running > 0 && 2 * stored <= members) {
                 wait();
@@ -109,7 +106,7 @@ final class MajorityUpload {
     /** The nodes say how many they are, and one that has two addresses counts once. */
     private synchronized boolean isNew(final Fields node) throws IOException {
         final long id = node.number("node");
-        final List<ControlChannel> all = learn.apply(node.text("ingress"));
+        final List<ControlChannel> all = CodeClient.learn(nodes, node);
         members = Math.max(members, all.size());
         all.forEach(this::start);
         return ids.add(id);

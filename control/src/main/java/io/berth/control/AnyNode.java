@@ -1,30 +1,28 @@
 package io.berth.control;
 
+import io.berth.config.IngressEndpoints;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystemException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 
-/** Asks the nodes of a cell in turn, first the one that answered last. Any thread. */
+/**
+ * Sends a request to one node of a cluster after another until it succeeds. A node that fails moves
+ * to the end of the order, so that other requests do not wait for it again. Thread-safe.
+ */
 public final class AnyNode {
-    private final List<ControlChannel> nodes;
-    private volatile int first;
+    private final Supplier<Identity> key;
+    private final Map<String, ControlChannel> nodes = new LinkedHashMap<>();
 
-    /** As {@link ControlChannel#to}. */
-    public AnyNode(final String ingress, final Supplier<Identity> key) {
-        nodes = ControlChannel.to(ingress, key);
-    }
-
-    /**
-     * As {@link ControlChannel#open}, for an answer in JSON.
-     *
-     * @throws ControlException where the key may not, or no node that answered knows the thing.
-     */
-    public byte[] ask(final String request, final byte[] body, final int limitMs)
-            throws IOException {
-        return ask(request, body, limitMs, in -> in.readNBytes(ControlJson.MAX_BYTES));
+    /** Sends a request to one node and reads the response, which must not be null. */
+    public interface Request<T> {
+        T send(ControlChannel node) throws IOException;
     }
 
     /** Reads a response. If that fails, the next node is asked. */
@@ -32,30 +30,95 @@ public final class AnyNode {
         T read(InputStream response) throws IOException;
     }
 
-    /** The same for a response of any format. */
+    /**
+     * @param key supplies the key that signs the requests, or null if there is none.
+     */
+    public AnyNode(final String ingress, final Supplier<Identity> key) {
+        this.key = key;
+        learn(ingress);
+    }
+
+    /** Adds the nodes of an ingress list that are not known yet, and returns all in that list. */
+    public synchronized List<ControlChannel> learn(final String ingress) {
+        return IngressEndpoints.addresses(ingress).stream()
+                .map(address -> nodes.computeIfAbsent(address, at -> new ControlChannel(at, key)))
+                .toList();
+    }
+
+    /** Returns the known nodes in the order in which they are tried. */
+    public synchronized List<ControlChannel> known() {
+        return List.copyOf(nodes.values());
+    }
+
+    /**
+     * Returns the JSON response to a request, whose arguments are those of {@link
+     * ControlChannel#open}.
+     *
+     * @throws ControlException if no node succeeded, and one refused the key or responded with 404.
+     */
+    public byte[] ask(final String request, final byte[] body, final int limitMs)
+            throws IOException {
+        return ask(request, body, limitMs, in -> in.readNBytes(ControlJson.MAX_BYTES));
+    }
+
+    /** Like {@link #ask(String, byte[], int)}, for a response of any format. */
     public <T> T ask(
             final String request, final byte[] body, final int limitMs, final Reader<T> reader)
             throws IOException {
-        final StringJoiner reasons = new StringJoiner("; ");
-        final int start = first;
-        IOException no = null;
-        for (int i = 0; i < nodes.size(); i++) {
-            final int node = (start + i) % nodes.size();
-            try (InputStream in = nodes.get(node).open(request, body, limitMs)) {
-                final T answer = reader.read(in);
-                first = node;
-                return answer;
-            } catch (final IOException problem) {
-                // Other threads need not wait for this node again.
-                first = (node + 1) % nodes.size();
-                // The next node is asked all the same: this one may lag.
-                if (ControlException.is(problem, ControlException.REFUSED)
-                        || ControlException.is(problem, ControlException.NOT_FOUND)) {
-                    no = problem;
-                }
-                reasons.add(nodes.get(node).address() + ": " + problem.getMessage());
+        final Map<String, IOException> failures = new LinkedHashMap<>();
+        final Request<T> send =
+                node -> {
+                    try (InputStream in = node.open(request, body, limitMs)) {
+                        return reader.read(in);
+                    }
+                };
+        return first(send, failures).orElseThrow(() -> summary(failures));
+    }
+
+    /**
+     * Returns the first successful response. Even a refusal does not end the search, because that
+     * node may lag.
+     *
+     * @param failures receives the failure of each node by address. Nodes in it are skipped.
+     * @throws FileSystemException if a local file fails, which no other node can help with.
+     */
+    public <T> Optional<T> first(final Request<T> request, final Map<String, IOException> failures)
+            throws FileSystemException {
+        for (ControlChannel node = next(failures); node != null; node = next(failures)) {
+            try {
+                return Optional.of(request.send(node));
+            } catch (final FileSystemException local) {
+                throw local;
+            } catch (final IOException failure) {
+                failures.put(node.address(), failure);
+                tryLast(node);
             }
         }
-        throw no == null ? new IOException(reasons.toString()) : no;
+        return Optional.empty();
+    }
+
+    /** Moves a node to the end of the order. */
+    public synchronized void tryLast(final ControlChannel node) {
+        nodes.put(node.address(), nodes.remove(node.address()));
+    }
+
+    private synchronized ControlChannel next(final Map<String, IOException> failures) {
+        return nodes.values().stream()
+                .filter(node -> !failures.containsKey(node.address()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static IOException summary(final Map<String, IOException> failures) {
+        final StringJoiner reasons = new StringJoiner("; ");
+        IOException refusal = null;
+        for (final Map.Entry<String, IOException> node : failures.entrySet()) {
+            if (ControlException.is(node.getValue(), ControlException.REFUSED)
+                    || ControlException.is(node.getValue(), ControlException.NOT_FOUND)) {
+                refusal = node.getValue();
+            }
+            reasons.add(node.getKey() + ": " + node.getValue().getMessage());
+        }
+        return refusal == null ? new IOException(reasons.toString()) : refusal;
     }
 }

@@ -10,9 +10,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,16 +33,6 @@ public final class ControlChannel {
     public ControlChannel(final String address, final Supplier<Identity> key) {
         this.address = address;
         this.key = key;
-    }
-
-    /** One for each node in a list of ingress endpoints, with or without ids. */
-    public static List<ControlChannel> to(final String ingress, final Supplier<Identity> key) {
-        return Arrays.stream(ingress.strip().split("[,;\\s]+"))
-                .map(endpoint -> endpoint.substring(endpoint.indexOf('=') + 1))
-                .filter(endpoint -> !endpoint.isEmpty())
-                .map(endpoint -> endpoint.replaceFirst("^([^\\[]*:.*)(:\\d+)$", "[$1]$2"))
-                .map(endpoint -> new ControlChannel(endpoint, key))
-                .toList();
     }
 
     /** A path with parameters: a name, its value, the next name. */

@@ -5,6 +5,8 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.StringJoiner;
 
 /**
@@ -47,6 +49,13 @@ public final class IngressEndpoints {
             place++;
         }
         return parsed.toString();
+    }
+
+    /** Returns the {@code host:port} of each endpoint. */
+    public static List<String> addresses(final String endpoints) {
+        return Arrays.stream(parse(endpoints).split(","))
+                .map(endpoint -> endpoint.substring(endpoint.indexOf('=') + 1))
+                .toList();
     }
 
     /** Whether all hosts are IP literals, so that no DNS lookup is needed. */
