@@ -77,10 +77,8 @@ public final class AdminClient implements AutoCloseable {
     private final AdminQuestions questions;
 
     private AdminClient(
-            final String ingressEndpoints,
-            final String aeronDirectoryName,
-            final Duration timeout) {
-        questions = new AdminQuestions(ingressEndpoints, aeronDirectoryName, timeout);
+            final ClusterHandle cluster, final String aeronDirectoryName, final Duration timeout) {
+        questions = new AdminQuestions(cluster, aeronDirectoryName, timeout);
     }
 
     /**
@@ -97,7 +95,13 @@ public final class AdminClient implements AutoCloseable {
             final String aeronDirectoryName,
             final Duration timeout) {
         JdkAccess.require();
-        return new AdminClient(ingressEndpoints, aeronDirectoryName, timeout);
+        return new AdminClient(ClusterHandle.of(ingressEndpoints), aeronDirectoryName, timeout);
+    }
+
+    /** Creates a client that logs in with the handle's key. */
+    public static AdminClient connect(final ClusterHandle cluster, final Duration timeout) {
+        JdkAccess.require();
+        return new AdminClient(cluster, null, timeout);
     }
 
     /**

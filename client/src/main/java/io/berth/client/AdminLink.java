@@ -4,7 +4,6 @@ import io.berth.client.transport.ClientDriver;
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.ClusterLinkHandler;
-import io.berth.client.transport.KeyFinder;
 import io.berth.client.transport.Login;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
@@ -46,21 +45,19 @@ final class AdminLink implements AutoCloseable {
     private String accessKey = "";
 
     AdminLink(
-            final String ingressEndpoints,
+            final ClusterHandle cluster,
             final String aeronDirectoryName,
             final AdminAnswers answers) {
         this.answers = answers;
-        driver = ClientDriver.launch(aeronDirectoryName, ingressEndpoints, true, error -> {});
+        driver = ClientDriver.launch(aeronDirectoryName, cluster.ingress(), true, error -> {});
         idle = driver.newPeersStrategy(this::longestWaitNs);
         try {
             link =
                     new ClusterLink(
                             new ClusterLinkContext()
                                     .aeron(driver.aeron())
-                                    .ingressEndpoints(ingressEndpoints)
-                                    .credentialsSupplier(
-                                            Login.ofOperator(
-                                                    () -> KeyFinder.find(ingressEndpoints))),
+                                    .ingressEndpoints(cluster.ingress())
+                                    .credentialsSupplier(Login.ofOperator(cluster::identity)),
                             new Handler());
         } catch (final RuntimeException ex) {
             driver.close();

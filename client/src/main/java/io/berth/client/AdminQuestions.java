@@ -17,11 +17,9 @@ final class AdminQuestions implements AutoCloseable {
     private final long timeoutNs;
 
     AdminQuestions(
-            final String ingressEndpoints,
-            final String aeronDirectoryName,
-            final Duration timeout) {
+            final ClusterHandle cluster, final String aeronDirectoryName, final Duration timeout) {
         timeoutNs = timeout.toNanos();
-        link = new AdminLink(ingressEndpoints, aeronDirectoryName, answers);
+        link = new AdminLink(cluster, aeronDirectoryName, answers);
     }
 
     /** Starts encoding a request in the shared buffer. Send it before starting another. */

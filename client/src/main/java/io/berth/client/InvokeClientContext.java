@@ -7,7 +7,6 @@ import io.berth.client.transport.KeyFinder;
 import io.berth.client.transport.Login;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
-import io.berth.wire.Identity;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Properties;
@@ -63,12 +62,7 @@ public final class InvokeClientContext implements Cloneable {
         }
         if (credentialsSupplier == null) {
             credentialsSupplier =
-                    new Login(
-                            true,
-                            () ->
-                                    keyFile == null
-                                            ? KeyFinder.find(ingressEndpoints)
-                                            : Identity.load(keyFile));
+                    new Login(true, new ClusterHandle(ingressEndpoints, keyFile)::identity);
         }
         return this;
     }

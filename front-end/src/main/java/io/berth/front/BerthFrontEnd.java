@@ -1,6 +1,5 @@
 package io.berth.front;
 
-import io.berth.client.transport.KeyFinder;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessLog;
 import io.berth.metrics.HttpAddress;
@@ -57,7 +56,7 @@ public final class BerthFrontEnd {
     }
 
     private static int run(final FrontEndSettings settings, final ProcessLog log) {
-        KeyFinder.prefer(settings.keyFile());
+
         final FrontEnd frontEnd;
         try {
             frontEnd = FrontEnd.start(settings, log);

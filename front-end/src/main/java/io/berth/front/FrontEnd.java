@@ -1,7 +1,7 @@
 package io.berth.front;
 
+import io.berth.client.ClusterHandle;
 import io.berth.client.protocol.ClientSettings;
-import io.berth.client.transport.KeyFinder;
 import io.berth.config.BackgroundThread;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
@@ -66,7 +66,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         : new ServerCertificate(
                                 settings.tlsCertificate(), settings.tlsKey(), Clock.systemUTC());
         accessLog = settings.accessLog() == null ? null : openAccessLog();
-        cell = new CellClients(settings.ingress(), log);
+        cell = new CellClients(new ClusterHandle(settings.ingress(), settings.keyFile()), log);
         secondClient = new OnDemandClient(cell::connectForCalls);
         control = new ControlPlane(cell);
         nameTenants();
@@ -99,7 +99,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private Routes routes() {
         final Routes routes = new Routes();
-        final AnyNode nodes = new AnyNode(cell.ingress(), () -> KeyFinder.find(cell.ingress()));
+        final AnyNode nodes = cell.anyNode();
         final Invoker once =
                 new OnceInvoker(
                         new CallSlots(

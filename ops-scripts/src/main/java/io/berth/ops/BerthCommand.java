@@ -1,6 +1,5 @@
 package io.berth.ops;
 
-import io.berth.client.transport.KeyFinder;
 import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
 import io.berth.ops.command.AuditCommand;
@@ -96,9 +95,6 @@ public final class BerthCommand {
                     "berth: the command ran out of its %d MB of memory; BERTH_JAVA_OPTS=-Xmx4g gives it 4 GB%n",
                     Runtime.getRuntime().maxMemory() >> 20);
             return FAILED;
-        } finally {
-            // --key counts for one command.
-            KeyFinder.prefer(null);
         }
     }
 

@@ -12,26 +12,17 @@ import java.util.List;
 
 /** Finds the key with which commands and programs log in. Thread-safe. */
 public final class KeyFinder {
-    private static volatile Path preferred;
 
     private KeyFinder() {}
 
-    /** Makes this process use the given key file before any other; null removes the preference. */
-    public static void prefer(final Path file) {
-        preferred = file;
-    }
-
     /**
-     * Returns the first key found, or null: the preferred file, {@code -Dberth.key}, {@code
-     * BERTH_KEY}, this user's local cluster at that address, then {@link #usersFile}.
+     * Returns the first key found, or null: {@code -Dberth.key}, {@code BERTH_KEY}, this user's
+     * local cluster at that address, then {@link #usersFile}.
      *
      * @throws IllegalArgumentException if the key file cannot be used.
      */
     public static Identity find(final String ingress) {
-        Path file = preferred;
-        if (file == null) {
-            file = path(System.getProperty("berth.key", System.getenv("BERTH_KEY")));
-        }
+        Path file = path(System.getProperty("berth.key", System.getenv("BERTH_KEY")));
         if (file == null) {
             file = firstOwnKey(localLinks(ingress));
         }

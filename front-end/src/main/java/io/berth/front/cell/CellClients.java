@@ -3,8 +3,10 @@ package io.berth.front.cell;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
 import io.berth.client.BerthClient;
-import io.berth.client.InvokeClientContext;
+import io.berth.client.ClusterHandle;
 import io.berth.client.protocol.ClientSettings;
+import io.berth.code.CodeClient;
+import io.berth.control.AnyNode;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.TenantPool;
 import io.berth.wire.NameText;
@@ -26,7 +28,7 @@ public final class CellClients implements AutoCloseable {
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(4);
     private static final int MAX_WORKERS = 1_024;
 
-    private final String ingress;
+    private final ClusterHandle cluster;
     private final Consumer<String> log;
     private final BerthClient calls;
     private final ReentrantLock asking = new ReentrantLock(true);
@@ -39,9 +41,9 @@ public final class CellClients implements AutoCloseable {
     private String lastError;
     private long lastErrorNs;
 
-    /** Begins to connect, with the key that {@code KeyFinder} finds. */
-    public CellClients(final String ingress, final Consumer<String> log) {
-        this.ingress = ingress;
+    /** Begins to connect. */
+    public CellClients(final ClusterHandle cluster, final Consumer<String> log) {
+        this.cluster = cluster;
         this.log = log;
         calls = connectForCalls();
     }
@@ -49,8 +51,7 @@ public final class CellClients implements AutoCloseable {
     /** Begins to connect another client like {@link #calls}, which the caller must close. */
     public BerthClient connectForCalls() {
         return BerthClient.connect(
-                new InvokeClientContext()
-                        .ingressEndpoints(ingress)
+                cluster.invokeContext()
                         .settings(ClientSettings.defaults().with(CellClients::configure))
                         .maxWorkerConnections(MAX_WORKERS)
                         .errorHandler(error -> tell(error.toString())));
@@ -71,9 +72,14 @@ public final class CellClients implements AutoCloseable {
         }
     }
 
-    /** Where the nodes are: {@code 0=host:port,1=host:port,…}. */
-    public String ingress() {
-        return ingress;
+    /** Returns a new client of the nodes' control services. */
+    public AnyNode anyNode() {
+        return new AnyNode(cluster.ingress(), cluster::identity);
+    }
+
+    /** Returns a new client of the nodes' code stores. */
+    public CodeClient codeClient() {
+        return new CodeClient(cluster.ingress(), cluster::identity);
     }
 
     public BerthClient calls() {
@@ -102,7 +108,7 @@ public final class CellClients implements AutoCloseable {
         lock(asking, deadlineNs);
         try {
             if (admin == null) {
-                admin = AdminClient.connect(ingress, QUESTION_LIMIT);
+                admin = AdminClient.connect(cluster, QUESTION_LIMIT);
             }
             return question.apply(admin);
         } catch (final AdminException ex) {

@@ -1,8 +1,5 @@
 package io.berth.front.control;
 
-import io.berth.client.transport.KeyFinder;
-import io.berth.code.CodeClient;
-import io.berth.control.AnyNode;
 import io.berth.front.cell.CellClients;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
@@ -22,16 +19,8 @@ public final class ControlPlane {
 
     public ControlPlane(final CellClients cell) {
         urls = new UrlDirectory(this::findUrl);
-        catalog =
-                new Catalog(
-                        cell,
-                        new Documents(
-                                new CodeClient(
-                                        cell.ingress(), () -> KeyFinder.find(cell.ingress()))),
-                        urls::forget);
-        lists =
-                new FunctionLists(
-                        catalog, new AnyNode(cell.ingress(), () -> KeyFinder.find(cell.ingress())));
+        catalog = new Catalog(cell, new Documents(cell.codeClient()), urls::forget);
+        lists = new FunctionLists(catalog, cell.anyNode());
     }
 
     /** The function URLs that it has made. */

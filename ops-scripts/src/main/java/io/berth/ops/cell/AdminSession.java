@@ -8,6 +8,7 @@ import io.berth.client.AdminVersions;
 import io.berth.client.CallId;
 import io.berth.client.CellEpochInfo;
 import io.berth.client.CellStatus;
+import io.berth.client.ClusterHandle;
 import io.berth.client.DeployOptions;
 import io.berth.client.DigestMarkInfo;
 import io.berth.client.ExplainedCall;
@@ -61,16 +62,14 @@ public class AdminSession implements AutoCloseable {
         this.client = client;
     }
 
-    /** Connects to the nodes at these ingress endpoints; an answer may take up to 20 s. */
-    public static AdminSession connect(final String ingress) {
-        return connect(ingress, TIMEOUT);
+    /** Connects to a cluster, with a timeout of 20 s for each request. */
+    public static AdminSession connect(final ClusterHandle cluster) {
+        return connect(cluster, TIMEOUT);
     }
 
-    /**
-     * Connects to the nodes at these ingress endpoints; an answer may take up to {@code timeout}.
-     */
-    public static AdminSession connect(final String ingress, final Duration timeout) {
-        return asking("connect", () -> new AdminSession(AdminClient.connect(ingress, timeout)));
+    /** Connects to a cluster. The timeout applies to each request. */
+    public static AdminSession connect(final ClusterHandle cluster, final Duration timeout) {
+        return asking("connect", () -> new AdminSession(AdminClient.connect(cluster, timeout)));
     }
 
     /** Creates a function or changes it: a new version where a sandbox would differ. @return it. */

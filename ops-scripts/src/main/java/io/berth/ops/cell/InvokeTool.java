@@ -2,8 +2,8 @@ package io.berth.ops.cell;
 
 import io.berth.client.CallId;
 import io.berth.client.CallListener;
+import io.berth.client.ClusterHandle;
 import io.berth.client.InvokeClient;
-import io.berth.client.InvokeClientContext;
 import io.berth.client.PayloadSource;
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientEnd;
@@ -26,13 +26,13 @@ public final class InvokeTool {
     private static final int SLOTS = 1;
     private static final Duration AFTER_DEADLINE = Duration.ofSeconds(5);
 
-    private final String ingress;
+    private final ClusterHandle cluster;
     private final Duration connectTimeout;
     private CallAttributes attributes = CallAttributes.NONE;
     private PrintStream streamTo;
 
-    public InvokeTool(final String ingress, final Duration connectTimeout) {
-        this.ingress = ingress;
+    public InvokeTool(final ClusterHandle cluster, final Duration connectTimeout) {
+        this.cluster = cluster;
         this.connectTimeout = connectTimeout;
     }
 
@@ -133,8 +133,7 @@ public final class InvokeTool {
         final Listener listener = new Listener(tenant + "/" + name, streamTo);
         try (InvokeClient client =
                 InvokeClient.connect(
-                        new InvokeClientContext()
-                                .ingressEndpoints(ingress)
+                        cluster.invokeContext()
                                 .settings(ClientSettings.defaults().withSlots(SLOTS, SLOTS))
                                 .listener(listener))) {
             listener.client = client;
@@ -142,7 +141,7 @@ public final class InvokeTool {
                             () -> client.isReady() || !client.refusal().isEmpty(),
                             connectTimeout.toNanos())
                     || !client.isReady()) {
-                throw new CheckFailed(notReady(client, ingress, connectTimeout));
+                throw new CheckFailed(notReady(client, cluster.ingress(), connectTimeout));
             }
             final InvokeRequest request =
                     new InvokeRequest()

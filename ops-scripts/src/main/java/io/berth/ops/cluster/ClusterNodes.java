@@ -1,5 +1,6 @@
 package io.berth.ops.cluster;
 
+import io.berth.client.ClusterHandle;
 import io.berth.node.control.NodeControl;
 import io.berth.ops.Await;
 import io.berth.ops.local.CounterFile;
@@ -15,6 +16,9 @@ import java.util.function.Consumer;
 public interface ClusterNodes {
     /** Where clients reach the nodes: {@code 0=host:port,1=host:port,…}. */
     String ingress();
+
+    /** Returns the nodes' addresses and the key with which the command logs in. */
+    ClusterHandle handle();
 
     /** Member ids, ascending. */
     List<Integer> ids();

@@ -39,6 +39,7 @@ public final class ClusterResize {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Path directory;
+    private final Path keyFile;
     private final int nodes;
     private final Consumer<String> lines;
 
@@ -46,8 +47,10 @@ public final class ClusterResize {
      * @param nodes the number of nodes that the cluster is to have.
      * @param lines takes a line for each step.
      */
-    public ClusterResize(final Path directory, final int nodes, final Consumer<String> lines) {
-        this.directory = directory;
+    public ClusterResize(
+            final LocalCluster cluster, final int nodes, final Consumer<String> lines) {
+        directory = cluster.directory();
+        keyFile = cluster.handle().keyFile();
         this.nodes = nodes;
         this.lines = lines;
     }
@@ -104,7 +107,7 @@ public final class ClusterResize {
     /** Returns the former number of nodes. */
     private int resize() throws IOException {
         final Path transferDir = directory.resolve(TRANSFER);
-        final LocalCluster former = LocalCluster.open(directory);
+        final LocalCluster former = LocalCluster.open(directory).keyFile(keyFile);
         if (!ClusterDescription.isIn(transferDir)) {
             if (former.nodes().size() == nodes) {
                 return nodes;
@@ -213,11 +216,11 @@ public final class ClusterResize {
     }
 
     private LocalCluster start() {
-        final LocalCluster found = LocalCluster.open(directory);
+        final LocalCluster found = LocalCluster.open(directory).keyFile(keyFile);
         if (found.processes().allMatch(LocalProcess::isRunning)) {
             return found;
         }
-        final LocalCluster cluster = LocalCluster.create(context());
+        final LocalCluster cluster = LocalCluster.create(context()).keyFile(keyFile);
         new ClusterStarter(cluster, lines).start();
         return cluster;
     }
@@ -232,7 +235,7 @@ public final class ClusterResize {
 
     private static void requireEqualDigests(final LocalCluster cluster, final String otherwise) {
         cluster.awaitLeader(LIMIT);
-        try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
+        try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             if (!Digests.markAndCompare(cell, cluster, LIMIT)) {
                 throw new CheckFailed(Digests.describe(cluster.views()) + "; " + otherwise);
             }

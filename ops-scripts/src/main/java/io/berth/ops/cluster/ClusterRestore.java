@@ -87,7 +87,7 @@ public final class ClusterRestore {
         cluster.startNodes();
         final int leader = cluster.awaitLeader(LEADER_LIMIT);
         lines.accept("node " + leader + " leads the restored state");
-        try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
+        try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             final CellEpochInfo before = cell.cellEpoch();
             if (before.heldFor() < epoch && before.cellEpoch() < epoch) {
                 throw new CheckFailed(

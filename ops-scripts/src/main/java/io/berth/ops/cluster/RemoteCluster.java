@@ -1,6 +1,6 @@
 package io.berth.ops.cluster;
 
-import io.berth.client.transport.KeyFinder;
+import io.berth.client.ClusterHandle;
 import io.berth.config.BackgroundThread;
 import io.berth.config.IngressEndpoints;
 import io.berth.node.RestartMode;
@@ -15,6 +15,7 @@ import io.berth.ops.output.Errors;
 import io.berth.placement.view.CellOverview;
 import io.berth.wire.Identity;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -38,17 +39,21 @@ public final class RemoteCluster implements ClusterNodes {
 
     private final Map<Integer, RemoteNode> nodes = new TreeMap<>();
 
-    private RemoteCluster() {}
+    private final Path keyFile;
+
+    private RemoteCluster(final Path keyFile) {
+        this.keyFile = keyFile;
+    }
 
     /**
      * Learns all members from those that answer, so one address is enough.
      *
      * @throws CheckFailed when none does in time, or the key is refused.
      */
-    public static RemoteCluster connect(final String ingress, final Duration limit) {
+    public static RemoteCluster connect(final ClusterHandle handle, final Duration limit) {
         final Identity identity;
         try {
-            identity = KeyFinder.find(ingress);
+            identity = handle.identity();
         } catch (final IllegalArgumentException ex) {
             throw new UserError(ex.getMessage(), ex);
         }
@@ -59,8 +64,8 @@ public final class RemoteCluster implements ClusterNodes {
                                 address,
                                 any -> new RemoteNode(new ControlClient(address, identity)));
         final List<RemoteNode> given =
-                addresses(ingress).values().stream().map(at).distinct().toList();
-        final RemoteCluster cluster = new RemoteCluster();
+                addresses(handle.ingress()).values().stream().map(at).distinct().toList();
+        final RemoteCluster cluster = new RemoteCluster(handle.keyFile());
         Await.until(
                 limit,
                 INTERVAL,
@@ -134,6 +139,11 @@ public final class RemoteCluster implements ClusterNodes {
         return ids().stream()
                 .map(id -> id + "=" + nodes.get(id).client().address())
                 .collect(Collectors.joining(","));
+    }
+
+    @Override
+    public ClusterHandle handle() {
+        return new ClusterHandle(ingress(), keyFile);
     }
 
     @Override

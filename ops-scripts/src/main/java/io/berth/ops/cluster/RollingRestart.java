@@ -102,7 +102,7 @@ public final class RollingRestart {
 
     private void compareDigests(final String name) {
         final boolean equal;
-        try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
+        try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             equal = Digests.markAndCompare(cell, cluster, limits.digests());
         }
         if (!equal) {

@@ -45,7 +45,7 @@ public final class StatusTool {
         Map<String, Object> epochs = null;
         List<WorkerInfo> workers = List.of();
         if (hasLeader) {
-            try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
+            try (AdminSession cell = AdminSession.connect(cluster.handle())) {
                 digestsEqual = Digests.markAndCompare(cell, cluster, DIGEST_LIMIT);
                 status = cell.status();
                 epochs = Reports.of(cell.cellEpoch());

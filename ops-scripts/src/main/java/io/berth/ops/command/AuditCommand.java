@@ -1,6 +1,5 @@
 package io.berth.ops.command;
 
-import io.berth.client.transport.KeyFinder;
 import io.berth.cluster.AuditEntry;
 import io.berth.cluster.AuditPage;
 import io.berth.control.AnyNode;
@@ -8,7 +7,6 @@ import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import java.io.IOException;
@@ -79,7 +77,7 @@ public final class AuditCommand extends ReportingCommand {
         Checks.check(
                 since == null || until == null || since.isBefore(until),
                 "--since must be before --until");
-        final AnyNode nodes = nodes();
+        final AnyNode nodes = connection.anyNode();
         AuditPage page = ask(nodes, Long.MAX_VALUE);
         final List<AuditEntry> found = new ArrayList<>(page.entries());
         while (page.hasMore() && found.size() < lines) {
@@ -93,16 +91,6 @@ public final class AuditCommand extends ReportingCommand {
             out.println("Older changes were dropped, because the audit log is full.");
         }
         writeJson(Map.of("entries", entries, "olderDropped", page.hasDropped()));
-    }
-
-    private AnyNode nodes() {
-        final String ingress = connection.ingress();
-        try {
-            KeyFinder.find(ingress);
-        } catch (final IllegalArgumentException noKey) {
-            throw new UserError(noKey.getMessage(), noKey);
-        }
-        return new AnyNode(ingress, () -> KeyFinder.find(ingress));
     }
 
     private AuditPage ask(final AnyNode nodes, final long before) {

@@ -1,7 +1,8 @@
 package io.berth.ops.command;
 
-import io.berth.client.transport.KeyFinder;
+import io.berth.client.ClusterHandle;
 import io.berth.code.CodeClient;
+import io.berth.control.AnyNode;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.access.NodeAccess;
 import io.berth.ops.UserError;
@@ -9,6 +10,7 @@ import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.ClusterNodes;
 import io.berth.ops.cluster.RemoteCluster;
 import io.berth.ops.local.LocalCluster;
+import io.berth.wire.Identity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -98,15 +100,14 @@ public final class ConnectOptions {
         return ingress != null || directory != null || cell != null;
     }
 
-    /** Endpoints as clients take them. */
-    public String ingress() {
-        return isLocal() ? nodes().ingress() : address.ingress();
+    /** Returns the cluster's addresses and the key that the options select. */
+    public ClusterHandle handle() {
+        return isLocal() ? nodes().handle() : new ClusterHandle(address.ingress(), key);
     }
 
     /** Whether it is a local cluster, whose processes can be seen. */
     public boolean isLocal() {
-        // Every way to a cell leads through here.
-        KeyFinder.prefer(key);
+
         if (address == null) {
             address = find().orElse(null);
         }
@@ -143,7 +144,7 @@ public final class ConnectOptions {
                                             ? " (the only way for a command that generates load)"
                                             : ", BERTH_INGRESS or ~/.config/berth/cells"));
         }
-        return LocalCluster.open(directory());
+        return LocalCluster.open(directory()).keyFile(key);
     }
 
     /** Of the local cluster, there or not. */
@@ -154,7 +155,7 @@ public final class ConnectOptions {
     /** The nodes of the cell, of which at least one runs. */
     public ClusterNodes nodes() {
         if (!isLocal()) {
-            return RemoteCluster.connect(address.ingress(), timeout);
+            return RemoteCluster.connect(handle(), timeout);
         }
         final LocalCluster cluster = localCluster();
         cluster.failIfNoneRuns();
@@ -170,13 +171,24 @@ public final class ConnectOptions {
 
     /** A connection to the cell. */
     public AdminSession connect() {
-        return AdminSession.connect(ingress(), timeout);
+        return AdminSession.connect(handle(), timeout);
     }
 
     /** The code that the nodes of the cell keep. */
     CodeClient code() {
-        final String nodes = ingress();
-        return new CodeClient(nodes, () -> KeyFinder.find(nodes));
+        final ClusterHandle cluster = handle();
+        return new CodeClient(cluster.ingress(), cluster::identity);
+    }
+
+    /** Returns a client of the nodes' control services. An unusable key file fails here. */
+    AnyNode anyNode() {
+        final ClusterHandle cluster = handle();
+        try {
+            final Identity identity = cluster.identity();
+            return new AnyNode(cluster.ingress(), () -> identity);
+        } catch (final IllegalArgumentException badKey) {
+            throw new UserError(badKey.getMessage(), badKey);
+        }
     }
 
     public Duration timeout() {

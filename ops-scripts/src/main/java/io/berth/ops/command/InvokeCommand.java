@@ -103,7 +103,7 @@ public final class InvokeCommand extends ReportingCommand {
                 "--priority is 0, 1 or 2, not " + priority);
         final byte[] bytes = payloadBytes();
         function.resolve(connection);
-        final InvokeTool tool = new InvokeTool(connection.ingress(), connection.timeout());
+        final InvokeTool tool = new InvokeTool(connection.handle(), connection.timeout());
         if (logs) {
             tool.withLogTail();
         }

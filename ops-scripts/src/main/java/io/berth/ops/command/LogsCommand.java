@@ -1,6 +1,5 @@
 package io.berth.ops.command;
 
-import io.berth.client.transport.KeyFinder;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
@@ -9,7 +8,6 @@ import io.berth.logs.LogQuery;
 import io.berth.logs.NewestLines;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.logs.LogPrinter;
 import io.berth.wire.Qualifier;
 import java.io.IOException;
@@ -87,13 +85,7 @@ public final class LogsCommand extends ReportingCommand {
     @Override
     protected void execute() {
         final LogQuery query = query();
-        final String ingress = connection.ingress();
-        try {
-            KeyFinder.find(ingress);
-        } catch (final IllegalArgumentException noKey) {
-            throw new UserError(noKey.getMessage(), noKey);
-        }
-        nodes = new AnyNode(ingress, () -> KeyFinder.find(ingress));
+        nodes = connection.anyNode();
         printer = new LogPrinter(output, isTextOnly);
         final LogPage page = first(query);
         if (page.cut() && (lines == null || page.lines().size() < lines)) {

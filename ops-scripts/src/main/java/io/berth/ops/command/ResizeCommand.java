@@ -48,6 +48,6 @@ final class ResizeCommand extends RecoveryCommand {
     @Override
     Map<String, ?> onCell() {
         Checks.check(transfer == null, "--transfer goes with --config");
-        return new ClusterResize(anyLocalCluster().directory(), nodes, out::println).run();
+        return new ClusterResize(anyLocalCluster(), nodes, out::println).run();
     }
 }

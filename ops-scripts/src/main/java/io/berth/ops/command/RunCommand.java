@@ -221,7 +221,7 @@ public final class RunCommand extends ReportingCommand {
 
     private void call(final byte[] bytes, final Duration deadline) {
         final InvokeTool.Answer answer =
-                new InvokeTool(connection.ingress(), connection.timeout())
+                new InvokeTool(connection.handle(), connection.timeout())
                         .withLogTail()
                         .invoke(function.tenant(), function.name(), bytes, deadline, false, 1);
         answer.logTail()

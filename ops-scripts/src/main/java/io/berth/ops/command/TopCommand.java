@@ -40,7 +40,7 @@ public final class TopCommand extends WritingCommand {
                 interval.toMillis() >= 500 && interval.toSeconds() <= 3_600,
                 "--interval is 500ms to 1h");
         final RemoteCluster cluster =
-                RemoteCluster.connect(connection.ingress(), connection.timeout());
+                RemoteCluster.connect(connection.handle(), connection.timeout());
         final TopScreen screen = new TopScreen(connection.name());
         screen.add(CellLook.at(cluster));
         if (once || out != System.out || !ProgressLine.isTerminal()) {

@@ -42,7 +42,7 @@ public final class ClusterStarter {
         cluster.startNodes();
         final int leader = cluster.awaitLeader(LEADER_LIMIT);
         progress.accept("node " + leader + " leads");
-        try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
+        try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             if (!Await.until(LEADER_LIMIT, () -> cell.status().initialised())) {
                 throw new CheckFailed("the nodes did not initialize the cluster");
             }
@@ -63,7 +63,7 @@ public final class ClusterStarter {
         startFrontEnds();
         if (!cluster.workers().isEmpty()) {
             progress.accept(missing(cluster.workers(), "workers"));
-            try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
+            try (AdminSession cell = AdminSession.connect(cluster.handle())) {
                 // At feature level 1 the released version must still read their settings.
                 if (!cluster.frontEnds().processes().isEmpty()
                         && cell.status().bookings() != null) {

@@ -1,5 +1,6 @@
 package io.berth.ops.local;
 
+import io.berth.client.ClusterHandle;
 import io.berth.front.BerthFrontEnd;
 import io.berth.node.control.LocalControl;
 import io.berth.node.control.NodeControl;
@@ -69,6 +70,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     private OrphanWatch watch;
     private List<String> changes = List.of();
     private boolean closed;
+    private Path keyFile;
 
     private LocalCluster(
             final Path directory,
@@ -254,6 +256,17 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     @Override
     public String ingress() {
         return description.ingress();
+    }
+
+    @Override
+    public ClusterHandle handle() {
+        return new ClusterHandle(ingress(), keyFile);
+    }
+
+    /** Sets the key of {@link #handle}. Null selects the usual search for a key. */
+    public LocalCluster keyFile(final Path file) {
+        keyFile = file;
+        return this;
     }
 
     public List<LocalProcess> nodes() {

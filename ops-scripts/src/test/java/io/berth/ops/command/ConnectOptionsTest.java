@@ -44,12 +44,12 @@ class ConnectOptionsTest {
         final ConnectOptions options = options("a:1, b:2");
 
         assertFalse(options.isLocal());
-        assertEquals("0=a:1,1=b:2", options.ingress());
+        assertEquals("0=a:1,1=b:2", options.handle().ingress());
     }
 
     @Test
     void shouldPreferWhatTheCommandLineSays() {
-        assertEquals("0=c:3", options("a:1", "--ingress", "c:3").ingress());
+        assertEquals("0=c:3", options("a:1", "--ingress", "c:3").handle().ingress());
         assertTrue(options("a:1", "--dir", "d").isLocal());
         assertTrue(options("").isLocal());
     }
@@ -72,21 +72,21 @@ class ConnectOptionsTest {
         Files.createFile(home.resolve("cluster.properties"));
         assertTrue(options("").isLocal());
         assertEquals("0=a:1 (BERTH_INGRESS)", options("a:1").name());
-        assertEquals("0=p:1,1=q:2", options("a:1", "--cell", "prod").ingress());
-        assertEquals("0=c:3", options("a:1", "--dir", "d", "--ingress", "c:3").ingress());
+        assertEquals("0=p:1,1=q:2", options("a:1", "--cell", "prod").handle().ingress());
+        assertEquals("0=c:3", options("a:1", "--dir", "d", "--ingress", "c:3").handle().ingress());
     }
 
     @Test
     void shouldNotGuessAmongCells() throws IOException {
         cells("prod p:1\ntest: 0=t:1");
-        assertRefused("lists prod, test: choose one", options("")::ingress);
-        assertRefused("the file lists prod, test", options("", "--cell", "Prod")::ingress);
+        assertRefused("lists prod, test: choose one", options("")::handle);
+        assertRefused("the file lists prod, test", options("", "--cell", "Prod")::handle);
         cells("prod=p:1\nprod=t:1");
-        assertRefused("line 2: prod is set again", options("")::ingress);
+        assertRefused("line 2: prod is set again", options("")::handle);
         cells("p:1,q:2");
-        assertRefused("each line must be NAME = ", options("")::ingress);
+        assertRefused("each line must be NAME = ", options("")::handle);
         cells("prod=p:1\ntest=t:1\ndefault=test");
-        assertEquals("0=t:1", options("").ingress());
+        assertEquals("0=t:1", options("").handle().ingress());
     }
 
     @Test
@@ -95,7 +95,7 @@ class ConnectOptionsTest {
         final ConnectOptions load = options("a:1");
         load.typedOnly();
 
-        assertRefused("with --ingress (the only way", load::ingress);
+        assertRefused("with --ingress (the only way", load::handle);
         assertRefused("use --ingress", options("", "--cell", "prod")::typedOnly);
     }
 
@@ -103,6 +103,6 @@ class ConnectOptionsTest {
     void shouldNameWhereAWrongAddressStands() {
         assertEquals(
                 "BERTH_INGRESS: ingress endpoint must be <host>:<port>, not 'a'",
-                assertThrows(UserError.class, () -> options("a").ingress()).getMessage());
+                assertThrows(UserError.class, () -> options("a").handle().ingress()).getMessage());
     }
 }

@@ -13,6 +13,7 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.security.AuthenticationException;
 import io.berth.client.BerthClient;
+import io.berth.client.ClusterHandle;
 import io.berth.client.InvocationInfo;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeClient;
@@ -21,7 +22,6 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.PayloadSource;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
-import io.berth.client.transport.KeyFinder;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.Digests;
@@ -82,7 +82,7 @@ class AccessTest {
 
     @AfterEach
     void stop() {
-        KeyFinder.prefer(null);
+
         CloseHelper.closeAll(driver, cluster);
     }
 
@@ -412,8 +412,8 @@ class AccessTest {
     }
 
     private <T> T ask(final Function<AdminSession, T> question) {
-        KeyFinder.prefer(file("ann"));
-        try (AdminSession cell = AdminSession.connect(cluster.ingress(), LIMIT)) {
+        try (AdminSession cell =
+                AdminSession.connect(new ClusterHandle(cluster.ingress(), file("ann")), LIMIT)) {
             return question.apply(cell);
         }
     }

@@ -80,7 +80,7 @@ class BookingCommandsTest {
                                 Released.first()
                                         .runNodes(new LocalClusterContext().nodes(1).workers(1)));
                 AdminClient admin = AdminClient.connect(fleet.cluster.ingress(), LIMIT);
-                AdminSession session = AdminSession.connect(fleet.cluster.ingress())) {
+                AdminSession session = AdminSession.connect(fleet.cluster.handle())) {
             reserve(admin, 3);
 
             assertNull(admin.describeFunction(Fleet.TENANT, NAME).bookings());

@@ -74,7 +74,7 @@ final class Fleet implements AutoCloseable {
 
     /** An operator's connection; closed by the caller. */
     AdminSession operator() {
-        return AdminSession.connect(cluster.ingress(), CONNECT_LIMIT);
+        return AdminSession.connect(cluster.handle(), CONNECT_LIMIT);
     }
 
     void createFunction(final String name, final Duration timeout) {

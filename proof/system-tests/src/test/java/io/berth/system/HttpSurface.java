@@ -65,7 +65,7 @@ final class HttpSurface implements AutoCloseable {
      */
     void start() throws IOException, InterruptedException {
         new ClusterStarter(cluster, line -> {}).start();
-        try (AdminSession operator = AdminSession.connect(cluster.ingress())) {
+        try (AdminSession operator = AdminSession.connect(cluster.handle())) {
             operator.createFunction(
                     FunctionSettings.defaults("default", "hello")
                             .with(function -> function.reservedConcurrency = 5));

@@ -65,7 +65,7 @@ class LogPurgeTest {
 
     /** Entries that change nothing, as fast as they are answered. */
     private static void fillLog(final LocalCluster cluster, final long bytes) {
-        try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
+        try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             cell.setTenant("t", 10);
             int i = 0;
             while (cluster.view(cluster.awaitLeader(LIMIT)).commitPosition() < bytes) {
@@ -122,7 +122,7 @@ class LogPurgeTest {
                                 cluster.view(node).isLeader()
                                         || "FOLLOWER".equals(cluster.view(node).role())),
                 "node " + node + " did not come back");
-        try (AdminSession cell = AdminSession.connect(cluster.ingress())) {
+        try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             assertTrue(Digests.markAndCompare(cell, cluster, LIMIT), cluster.views()::toString);
         }
     }

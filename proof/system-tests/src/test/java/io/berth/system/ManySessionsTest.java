@@ -75,7 +75,7 @@ class ManySessionsTest {
                         "long before the deadline: " + last);
                 final List<AdminSession> operators = new ArrayList<>();
                 try {
-                    operators.add(AdminSession.connect(cluster.ingress()));
+                    operators.add(AdminSession.connect(cluster.handle()));
                     final SessionUse sessions = operators.get(0).status().sessions();
                     assertEquals(MAX_SESSIONS + 1, sessions.open());
                     assertEquals(MAX_SESSIONS, sessions.hosts().get(0).callers());
@@ -88,7 +88,7 @@ class ManySessionsTest {
                                                 i++) {
                                             operators.add(
                                                     AdminSession.connect(
-                                                            cluster.ingress(),
+                                                            cluster.handle(),
                                                             Duration.ofSeconds(5)));
                                             operators.get(operators.size() - 1).status();
                                         }

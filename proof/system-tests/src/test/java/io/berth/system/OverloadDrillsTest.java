@@ -110,7 +110,7 @@ class OverloadDrillsTest {
         final String report = Files.readString(json);
         assertTrue(report.contains("\"unanswered\" : 0"), report);
         assertTrue(report.contains("\"latenessUs\""), report);
-        try (AdminSession operator = AdminSession.connect(fleet.cluster.ingress())) {
+        try (AdminSession operator = AdminSession.connect(fleet.cluster.handle())) {
             assertTrue(
                     operator.listFunctions().stream()
                             .noneMatch(function -> function.settings().name().startsWith("fn-")));

@@ -52,7 +52,7 @@ class ReleasedBackupTest {
                                 .nodeProperty("berth.log.term", "1m")
                                 .nodeProperty("berth.archive.segment", "1m"))) {
             new ClusterStarter(cluster, line -> {}).start();
-            try (AdminSession cell = AdminSession.connect(cluster.ingress(), LIMIT)) {
+            try (AdminSession cell = AdminSession.connect(cluster.handle(), LIMIT)) {
                 for (int i = 0; i < FUNCTIONS; i++) {
                     cell.createFunction(
                             FunctionSettings.defaults("t", "f".repeat(50) + i)
@@ -76,7 +76,7 @@ class ReleasedBackupTest {
             final ClusterRestore restore = new ClusterRestore(cluster, line -> {});
             restore.raise(restore.replace(backup), Duration.ZERO);
 
-            try (AdminSession cell = AdminSession.connect(cluster.ingress(), LIMIT)) {
+            try (AdminSession cell = AdminSession.connect(cluster.handle(), LIMIT)) {
                 assertEquals(FUNCTIONS, cell.status().functions());
             }
             assertEquals(release.level(), cluster.view(0).featureLevel());

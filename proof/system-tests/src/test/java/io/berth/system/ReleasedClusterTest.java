@@ -110,7 +110,7 @@ class ReleasedClusterTest {
     private static void assertIsWhole(
             final LocalCluster cluster, final Released release, final String latestWord) {
         assertEquals(release.level(), cluster.view(0).featureLevel());
-        try (AdminSession operator = AdminSession.connect(cluster.ingress())) {
+        try (AdminSession operator = AdminSession.connect(cluster.handle())) {
             assertSettingsAreKept(operator);
         }
         try (BerthClient client = BerthClient.connect(cluster.ingress())) {

@@ -66,7 +66,7 @@ class StuckElectionTest {
         try (LocalCluster cluster = startCluster("10m")) {
             final LocalProcess victim = cluster.node(VICTIM);
             final long shorterLog = cluster.view(VICTIM).commitPosition();
-            try (AdminSession operator = AdminSession.connect(cluster.ingress())) {
+            try (AdminSession operator = AdminSession.connect(cluster.handle())) {
                 operator.status();
             }
             await("a longer log", () -> cluster.view(VICTIM).commitPosition() > shorterLog);
@@ -145,7 +145,7 @@ class StuckElectionTest {
     }
 
     private static void assertSound(final LocalCluster cluster) {
-        try (AdminSession operator = AdminSession.connect(cluster.ingress())) {
+        try (AdminSession operator = AdminSession.connect(cluster.handle())) {
             assertTrue(
                     Digests.markAndCompare(operator, cluster, LIMIT),
                     () -> cluster.views().toString());

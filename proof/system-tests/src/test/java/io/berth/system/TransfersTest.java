@@ -231,7 +231,7 @@ class TransfersTest {
     void shouldPrintWhatCameBeforeAnErrorAndBringTheLog() {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final InvokeTool.Answer answer =
-                new InvokeTool(fleet.cluster.ingress(), LIMIT)
+                new InvokeTool(fleet.cluster.handle(), LIMIT)
                         .withLogTail()
                         .streamingTo(new PrintStream(out))
                         .invoke(Fleet.TENANT, "writer", order(1_000_000, "fail"), LIMIT, true, 1);

@@ -1,5 +1,6 @@
 package io.berth.proof.command;
 
+import io.berth.client.ClusterHandle;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
@@ -177,7 +178,7 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
         Checks.check(keepAlive.toMillis() >= 1, "--keep-alive is at least 1ms");
         connection.typedOnly();
         final ReplayPlan plan = plan();
-        final String ingress = connection.ingress();
+        final ClusterHandle handle = connection.handle();
         nameCell(connection.name());
         ReplayReport.describe(plan, out);
         final TraceReplay replay =
@@ -185,7 +186,7 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
                         plan, Checks.settings(ReplayOptions.class, this), output.progress());
         final ReplayReport report;
         try (Cleanup cleanup = new Cleanup("berth-end-replay", replay::close)) {
-            report = replay.run(ingress, connection.timeout());
+            report = replay.run(handle, connection.timeout());
         }
         report.print(out);
         writeJson(report.toMap());

@@ -1,5 +1,6 @@
 package io.berth.proof.command;
 
+import io.berth.client.ClusterHandle;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Cleanup;
@@ -145,11 +146,11 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
     }
 
     private SoakResult onRunning(final SoakSettings settings) {
-        final String ingress = connection.ingress();
+        final ClusterHandle handle = connection.handle();
         nameCell(connection.name());
         final SoakTool tool = new SoakTool(settings, connection.localCluster(), output.progress());
         try (Cleanup cleanup = new Cleanup("berth-end-soak", tool::close)) {
-            return tool.run(ingress, connection.timeout());
+            return tool.run(handle, connection.timeout());
         }
     }
 

@@ -155,7 +155,7 @@ public final class PowerLossDrill {
     }
 
     private void changeKeys(final int round) {
-        try (AdminSession session = AdminSession.connect(cluster.ingress(), RESPONSE_LIMIT)) {
+        try (AdminSession session = AdminSession.connect(cluster.handle(), RESPONSE_LIMIT)) {
             for (int i = 0; i < KEYS_A_ROUND && hasPower; i++) {
                 final String name = "key-" + round + "-" + i;
                 session.changeKeys(

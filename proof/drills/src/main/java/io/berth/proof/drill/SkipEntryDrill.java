@@ -89,7 +89,7 @@ public final class SkipEntryDrill {
     }
 
     private InvokeTool.Answer invokePoison() {
-        return new InvokeTool(cluster.ingress(), Harness.LIMIT)
+        return new InvokeTool(cluster.handle(), Harness.LIMIT)
                 .invoke(
                         DrillContext.TENANT,
                         FUNCTION,

@@ -135,7 +135,7 @@ public class Harness implements AutoCloseable {
     /** An operator's connection to the cell; stays open over failures and ends by itself. */
     public final AdminSession operator() {
         if (operator == null) {
-            operator = AdminSession.connect(cluster().ingress());
+            operator = AdminSession.connect(cluster().handle());
         }
         return operator;
     }
@@ -171,10 +171,7 @@ public class Harness implements AutoCloseable {
             final Duration deadline, final String tenant, final List<String> functions) {
         final ClientLoadTarget target =
                 new ClientLoadTarget(
-                        cluster().ingress(),
-                        CONNECT_LIMIT,
-                        deadline,
-                        cluster.history().newClient());
+                        cluster().handle(), CONNECT_LIMIT, deadline, cluster.history().newClient());
         functions.forEach(function -> target.function(tenant, function));
         return target;
     }

@@ -145,7 +145,7 @@ abstract class BenchCluster implements Subject {
      * @throws IllegalStateException when the cell rejected, lost or repaired anything.
      */
     final void checkCell() {
-        try (AdminSession cell = AdminSession.connect(ingress())) {
+        try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             final CellStatus status = cell.status();
             if (status.rejected() != 0 || status.lost() != 0 || status.repairs() != 0) {
                 throw new IllegalStateException(

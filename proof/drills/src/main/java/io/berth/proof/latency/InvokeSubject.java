@@ -3,6 +3,7 @@ package io.berth.proof.latency;
 import io.berth.bench.latency.InvokeDriver;
 import io.berth.bench.latency.LoaderCommand;
 import io.berth.bench.latency.SubjectContext;
+import io.berth.client.ClusterHandle;
 import io.berth.node.BerthNode;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
@@ -61,7 +62,7 @@ final class InvokeSubject extends BenchCluster {
     public void start() {
         super.start();
         new ClusterStarter(local(), line -> {}).startWorkers(Duration.ZERO);
-        try (AdminSession cell = AdminSession.connect(ingress(), START_LIMIT)) {
+        try (AdminSession cell = AdminSession.connect(ClusterHandle.of(ingress()), START_LIMIT)) {
             createFunction(cell);
             // The first start is slow, and the next ones are only begun when it is known how slow.
             final boolean started =

@@ -1,6 +1,7 @@
 package io.berth.proof.load;
 
 import io.berth.client.CallListener;
+import io.berth.client.ClusterHandle;
 import io.berth.client.InvokeClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.PayloadSource;
@@ -42,8 +43,8 @@ public final class ClientLoadTarget implements LoadTarget {
 
     /** Connects; waits until the client may invoke. Records nothing. */
     public ClientLoadTarget(
-            final String ingress, final Duration connectTimeout, final Duration deadline) {
-        this(ingress, connectTimeout, deadline, History.NONE);
+            final ClusterHandle cluster, final Duration connectTimeout, final Duration deadline) {
+        this(cluster, connectTimeout, deadline, History.NONE);
     }
 
     /**
@@ -52,13 +53,12 @@ public final class ClientLoadTarget implements LoadTarget {
      * @param history takes every call; closed with this.
      */
     public ClientLoadTarget(
-            final String ingress,
+            final ClusterHandle cluster,
             final Duration connectTimeout,
             final Duration deadline,
             final History history) {
         this(
-                new InvokeClientContext()
-                        .ingressEndpoints(ingress)
+                cluster.invokeContext()
                         .runsDriver(true)
                         .settings(
                                 ClientSettings.defaults()
@@ -68,7 +68,7 @@ public final class ClientLoadTarget implements LoadTarget {
                 new CallRecorder(history),
                 history);
         if (!client.workUntil(client::isReady, connectTimeout.toNanos())) {
-            final String why = InvokeTool.notReady(client, ingress, connectTimeout);
+            final String why = InvokeTool.notReady(client, cluster.ingress(), connectTimeout);
             close();
             throw new CheckFailed(why);
         }

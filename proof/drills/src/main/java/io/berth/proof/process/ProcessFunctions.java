@@ -3,7 +3,6 @@ package io.berth.proof.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.client.FunctionSettings;
-import io.berth.client.transport.KeyFinder;
 import io.berth.code.Archive;
 import io.berth.code.CodeClient;
 import io.berth.code.Deployment;
@@ -112,7 +111,7 @@ public final class ProcessFunctions {
                         Map.of(),
                         Map.of());
         return Deployment.store(
-                new CodeClient(cluster.ingress(), () -> KeyFinder.find(cluster.ingress())),
+                new CodeClient(cluster.ingress(), cluster.handle()::identity),
                 function,
                 manifest,
                 archive);

@@ -1,5 +1,6 @@
 package io.berth.proof.replay;
 
+import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionSettings;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
@@ -43,12 +44,13 @@ public final class TraceReplay implements AutoCloseable {
      *
      * @throws CheckFailed when it was closed, or the cluster does not answer.
      */
-    public synchronized ReplayReport run(final String ingress, final Duration connectTimeout) {
+    public synchronized ReplayReport run(
+            final ClusterHandle cluster, final Duration connectTimeout) {
         final List<FunctionSettings> made = new ArrayList<>();
-        try (AdminSession cell = AdminSession.connect(ingress, connectTimeout)) {
+        try (AdminSession cell = AdminSession.connect(cluster, connectTimeout)) {
             try {
                 create(cell, made);
-                return send(ingress, connectTimeout);
+                return send(cluster, connectTimeout);
             } finally {
                 made.forEach(function -> cell.deleteFunction(function.tenant(), function.name()));
             }
@@ -68,12 +70,12 @@ public final class TraceReplay implements AutoCloseable {
         progress.event("made " + made.size() + " functions of " + tenants.size() + " tenants");
     }
 
-    private ReplayReport send(final String ingress, final Duration connectTimeout) {
+    private ReplayReport send(final ClusterHandle cluster, final Duration connectTimeout) {
         final Duration deadline = options.patience().plusNanos(plan.longestRunNs());
         final ReplayMinutes minutes =
                 new ReplayMinutes(plan.settings().compressNs(TimeUnit.MINUTES.toNanos(1)));
         final ReplayTally tally = new ReplayTally(schedule, minutes);
-        final List<ClientLoadTarget> clients = connect(ingress, connectTimeout, deadline);
+        final List<ClientLoadTarget> clients = connect(cluster, connectTimeout, deadline);
         try (PunctualTarget target =
                 new PunctualTarget(new SpreadTarget(clients), System::nanoTime, minutes::sent)) {
             final LoadGenerator generator = new LoadGenerator(schedule, target);
@@ -101,13 +103,13 @@ public final class TraceReplay implements AutoCloseable {
     }
 
     private List<ClientLoadTarget> connect(
-            final String ingress, final Duration connectTimeout, final Duration deadline) {
+            final ClusterHandle cluster, final Duration connectTimeout, final Duration deadline) {
         final List<ClientLoadTarget> clients = new ArrayList<>();
         try {
             while (clients.size() < options.clients()) {
                 failIfClosed();
                 final ClientLoadTarget client =
-                        new ClientLoadTarget(ingress, connectTimeout, deadline);
+                        new ClientLoadTarget(cluster, connectTimeout, deadline);
                 clients.add(client);
                 plan.functions()
                         .forEach(function -> client.function(function.tenant(), function.name()));

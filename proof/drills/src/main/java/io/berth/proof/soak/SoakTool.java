@@ -1,5 +1,6 @@
 package io.berth.proof.soak;
 
+import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionSettings;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
@@ -80,19 +81,19 @@ public final class SoakTool extends Harness {
         }
         final LocalCluster cluster = start(context.workersHaveRoom());
         supervise();
-        try (AdminSession cell = AdminSession.connect(cluster.ingress(), connectTimeout)) {
-            return run(cluster.ingress(), connectTimeout, cell, new ArrayList<>(), cluster);
+        try (AdminSession cell = AdminSession.connect(cluster.handle(), connectTimeout)) {
+            return run(cluster.handle(), connectTimeout, cell, new ArrayList<>(), cluster);
         }
     }
 
     /** On a cell that others use, too: leaves none of its functions there. */
-    public SoakResult run(final String ingress, final Duration connectTimeout) {
+    public SoakResult run(final ClusterHandle handle, final Duration connectTimeout) {
         final List<FunctionSettings> created = new ArrayList<>();
         final CountDownLatch done = new CountDownLatch(1);
         own(() -> awaitEnd(done));
-        try (AdminSession cell = AdminSession.connect(ingress, connectTimeout)) {
+        try (AdminSession cell = AdminSession.connect(handle, connectTimeout)) {
             try {
-                return run(ingress, connectTimeout, cell, created, running);
+                return run(handle, connectTimeout, cell, created, running);
             } finally {
                 progress.clear();
                 created.forEach(
@@ -114,7 +115,7 @@ public final class SoakTool extends Harness {
      * @param cluster whose processes are watched, null: it is somewhere else.
      */
     private SoakResult run(
-            final String ingress,
+            final ClusterHandle handle,
             final Duration connectTimeout,
             final AdminSession cell,
             final List<FunctionSettings> created,
@@ -131,7 +132,7 @@ public final class SoakTool extends Harness {
                                     : null);
             final ClientLoadTarget target =
                     new ClientLoadTarget(
-                            ingress, connectTimeout, settings.deadline(), history.newClient());
+                            handle, connectTimeout, settings.deadline(), history.newClient());
             target.payloadBytes(settings.payloadBytes());
             created.forEach(function -> target.function(function.tenant(), function.name()));
             final SoakMeter meter =
