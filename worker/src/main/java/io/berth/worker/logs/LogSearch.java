@@ -13,6 +13,11 @@ import org.agrona.CloseHelper;
 
 /** Answers one query. It reads files from their end, and no further than it must. */
 public final class LogSearch {
+    private static final int MAX_TRACE_LINES = 100;
+
+    /** The first group of a request id. Anything shorter would match unrelated text. */
+    private static final int MIN_MENTION_LENGTH = 8;
+
     private final FunctionLogs logs;
     private final String worker;
     private final WorkerLogQuery query;
@@ -56,6 +61,7 @@ public final class LogSearch {
             throws IOException {
         final Deque<LogLine> found = new ArrayDeque<>();
         long chars = 0;
+        final Deque<LogLine> indented = new ArrayDeque<>();
         for (final LinesBackwards file : files) {
             for (String text = file.next(); text != null; text = file.next()) {
                 final LogLine line = format.parse(worker, function, text);
@@ -67,9 +73,28 @@ public final class LogSearch {
                         || chars > NewestLines.MOST_CHARS) {
                     return found;
                 }
-                if (isDue(line) && isOfCall(line)) {
+                if (!isDue(line)) {
+                    continue;
+                }
+                if (isOfCall(line)) {
+                    indented.clear();
                     found.addFirst(line);
                     chars += line.text().length();
+                } else if (line.requestId().isEmpty() && isIndented(line.text())) {
+                    // The file is read backwards, so a stack trace comes before its first line.
+                    indented.addFirst(line);
+                    if (indented.size() > MAX_TRACE_LINES) {
+                        indented.removeLast();
+                    }
+                } else {
+                    if (line.requestId().isEmpty() && mentionsCall(line.text())) {
+                        indented.addFirst(line);
+                        while (!indented.isEmpty()) {
+                            found.addFirst(indented.removeLast());
+                            chars += found.getFirst().text().length();
+                        }
+                    }
+                    indented.clear();
                 }
             }
         }
@@ -89,5 +114,14 @@ public final class LogSearch {
                 || call.equals(line.invocationId())
                 || (line.requestId() + '-')
                         .regionMatches(true, 0, call + '-', 0, call.length() + 1);
+    }
+
+    /** Frameworks such as Express log an error only after they have sent the response. */
+    private boolean mentionsCall(final String text) {
+        return query.call().length() >= MIN_MENTION_LENGTH && text.contains(query.call());
+    }
+
+    private static boolean isIndented(final String text) {
+        return !text.isEmpty() && Character.isWhitespace(text.charAt(0));
     }
 }

@@ -79,6 +79,21 @@ class FunctionLogsTest {
     }
 
     @Test
+    void shouldFindAStackTraceThatIsPrintedAfterTheResponse() throws IOException {
+        final Call call = new Call(14, "0a1b2c3d-late", false);
+        log.begin(call);
+        print(log, "GET /\n");
+        log.end(call);
+        print(log, "timer\n  of no call\n0a1b2c3d-late\tERROR\tboom\n    at a\n    at b\n");
+        print(log, "ffffffff-other\tERROR\tother\n    at c\n");
+
+        assertEquals(
+                List.of("GET /", "0a1b2c3d-late\tERROR\tboom", "    at a", "    at b"),
+                texts(find("0a1b2c3d", 0, 10)));
+        assertEquals(List.of("    at a", "    at b"), texts(find("0a1b2c3d-late", 0, 2)));
+    }
+
+    @Test
     void shouldKeepLinesOfSandboxesAndOfCallsApart() throws IOException {
         final SandboxLog other = logs.open("f", 1);
         other.begin(new Call(13, "x\ty\nz", false));
