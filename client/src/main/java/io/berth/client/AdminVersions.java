@@ -126,8 +126,8 @@ public final class AdminVersions {
     }
 
     /**
-     * Changes the settings and what the options name in one log entry, or changes nothing. Below
-     * {@link DeployOptions#FEATURE_LEVEL}, any option is refused with UNSUPPORTED_VERSION.
+     * Applies the settings and the options atomically, in one Raft log entry. Below {@link
+     * DeployOptions#FEATURE_LEVEL}, any option is rejected with UNSUPPORTED_VERSION.
      */
     public AdminReply deploy(
             final FunctionVersions read,
@@ -156,7 +156,7 @@ public final class AdminVersions {
                                 options.bookings() == null ? BookingMode.AUTO : options.bookings())
                         .publish(options.publish() ? BooleanType.TRUE : BooleanType.FALSE)
                         .document(read.document());
-        // Without options the message keeps the form that every cluster with versions accepts.
+        // Without options, use schema version 2, which clusters at feature level 2 accept.
         final int length =
                 hasOptions
                         ? message.limit()

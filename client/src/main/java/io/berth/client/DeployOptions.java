@@ -3,11 +3,11 @@ package io.berth.client;
 import io.berth.schemas.protocol.BookingMode;
 
 /**
- * What a deployment changes together with the settings of a function.
+ * The changes that a deployment applies together with a function's settings.
  *
- * @param perSandbox the calls that a sandbox takes at once; 0 leaves the number unchanged.
- * @param bookings null leaves the booking mode unchanged.
- * @param publish whether a version is published as well.
+ * @param perSandbox the concurrent calls per sandbox; 0 leaves the number unchanged.
+ * @param bookings the booking mode; null leaves it unchanged.
+ * @param publish whether to publish a version as well.
  */
 public record DeployOptions(int perSandbox, BookingMode bookings, boolean publish) {
     /** Changes nothing but the settings. */

@@ -127,12 +127,12 @@ public record ExplainedCall(
     /**
      * How the load of the workers affected the call. Amounts of CPU are in millicores.
      *
-     * @param bookedCpuWaitNs of a booking: how long the function's queue waited for CPU while the
+     * @param bookedCpuWaitNs for a booking, how long the function's queue waited for CPU while the
      *     booking was held. Calls then waited in their clients.
-     * @param availableCpu on its worker when it was placed; 0 if that is not known.
-     * @param cpuDemand on its worker then, this call included.
-     * @param amongBookings whether the request asked for a booking, and waited while its function
-     *     had others. Its client may have run the call under one of those.
+     * @param availableCpu the CPU available on the call's worker at placement, or 0 if unknown.
+     * @param cpuDemand the CPU demand on that worker at placement, including this call.
+     * @param amongBookings whether the request asked for a booking and waited while its function
+     *     had other bookings. The client may have run the call under one of them.
      * @param joined whether its sandbox was serving other calls.
      * @param sandboxByLoad whether the preferred sandbox was passed over because its worker had no
      *     free core.

@@ -71,7 +71,7 @@ public record FunctionSettings(
                 "");
     }
 
-    /** A synthetic function with the defaults of {@code berth functions create}. */
+    /** Returns a synthetic function with the defaults of {@code berth functions create}. */
     public static FunctionSettings defaults(final String tenant, final String name) {
         final Draft draft = new Draft();
         draft.tenant = tenant;

@@ -35,7 +35,7 @@ public record FunctionVersions(
                 .orElse(null);
     }
 
-    /** {@code $LATEST}, then the published versions, the oldest first. */
+    /** Returns {@code $LATEST}, then the published versions, oldest first. */
     public List<Qualifier> versions() {
         return qualifiers.stream().filter(one -> !one.isAlias()).toList();
     }
@@ -55,7 +55,7 @@ public record FunctionVersions(
                 .toList();
     }
 
-    /** Names of the aliases that keep this version from being deleted. */
+    /** Returns the names of the aliases that route to this version and so prevent its deletion. */
     public List<String> aliasesOf(final int version) {
         return aliases().stream()
                 .filter(one -> one.route().names(version))

@@ -24,7 +24,7 @@ public record TenantInfo(
         int unreservedInFlight,
         TenantQuotas quotas,
         long usedMemoryMb) {
-    /** A tenant without quotas and sandboxes. */
+    /** Creates a value for a tenant without quotas and sandboxes. */
     public TenantInfo(
             final String name,
             final long concurrencyLimit,

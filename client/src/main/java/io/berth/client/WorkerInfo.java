@@ -32,7 +32,7 @@ public record WorkerInfo(
         boolean drained,
         long drainRemainingNs,
         WorkerCpu cpu) {
-    /** A worker that reports no load. */
+    /** Creates a value for a worker that reports no load. */
     public WorkerInfo(
             final long workerId,
             final long incarnation,

@@ -12,7 +12,7 @@ final class BookedRuns {
     /** How long to keep a request that has no call, or a booking that was never used. */
     static final long UNUSED_NS = 1_000_000_000L;
 
-    /** How long after the last booking arrived to keep such a request if it waits at a limit. */
+    /** How long after the last booking arrived to keep a call-less request blocked by a limit. */
     static final long AT_LIMIT_NS = 50_000_000L;
 
     /**
@@ -21,9 +21,7 @@ final class BookedRuns {
      */
     static final long COVER_NS = 100_000_000L;
 
-    /**
-     * Booked calls may overtake a call that waits for a request slot if at most this much newer.
-     */
+    /** How much newer a booked call may be than a call it overtakes that awaits a request slot. */
     static final long OVERTAKEN_NS = 5_000_000L;
 
     /** A worker in contact with the leader ends an idle booking within this time. */

@@ -94,7 +94,7 @@ final class BookingPool {
         private final RequestCover patient = new RequestCover(true);
         private final RequestCover impatient = new RequestCover(false);
 
-        /** Millicores that one call needs, as last reported. */
+        /** The CPU that one call needs, in millicores, as last reported. */
         int cpuShare;
 
         /** When this function last received a booking. */
@@ -104,7 +104,7 @@ final class BookingPool {
         private boolean isHot;
         private long calledNs = Alarm.NEVER;
 
-        /** The longest payload that the balancer has accepted, in bytes. */
+        /** The longest payload that the cluster has accepted, in bytes. */
         private int longestPayload = -1;
 
         private Line(final int zone) {
@@ -275,8 +275,8 @@ final class BookingPool {
         }
 
         /**
-         * The idle booking that was used last if its worker has a free core, else the one on the
-         * least loaded worker (rule 56); null if none is idle.
+         * Returns the most recently used idle booking if its worker has a free core, else the
+         * booking on the least loaded worker (rule 56), or null if none is idle.
          */
         RequestSlot bestIdle() {
             RequestSlot best = lastUsed;

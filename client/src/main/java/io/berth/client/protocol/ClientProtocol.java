@@ -514,7 +514,7 @@ public final class ClientProtocol {
         return accepted;
     }
 
-    /** Like {@link #accept} for a response to an Invoke, which also lifts a probed hold. */
+    /** Like {@link #accept} for a response to an Invoke, which may also end a {@link CallHold}. */
     private boolean acceptAnswer(final long nowNs, final long term, final long egressNumber) {
         final boolean accepted = accept(nowNs, term, egressNumber);
         if (accepted) {

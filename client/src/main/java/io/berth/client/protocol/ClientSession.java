@@ -44,7 +44,7 @@ final class ClientSession {
     /** Why there is no session, or NONE if the reason is unknown. */
     EndReason unconnected = EndReason.NONE;
 
-    /** The remedy to show to the user when that reason is NOT_ALLOWED. */
+    /** The remedy to show to the user when {@code unconnected} is NOT_ALLOWED. */
     String advice = "";
 
     private long helloAtNs = Alarm.NEVER;

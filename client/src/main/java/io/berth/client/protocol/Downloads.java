@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Receives chunked results, and streams or reassembles them (rules 42 and 43). */
 final class Downloads {
-    /** A credit at this interval makes the worker keep the result and learn a new return path. */
+    /** Interval of credit messages, which keep the worker's result alive and its route fresh. */
     private static final long HEARTBEAT_NS = 1_000_000_000L;
 
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);

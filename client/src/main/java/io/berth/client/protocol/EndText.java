@@ -22,9 +22,9 @@ public final class EndText {
             add(
                     line,
                     rejection.problem().isEmpty()
-                            ? "this key is not for the tenant of "
+                            ? "this key has no access to the tenant of "
                                     + function
-                                    + ": an operator changes that with 'berth keys add'"
+                                    + ": an operator can grant it with 'berth keys add'"
                             : rejection.problem());
         } else if (end == ClientEnd.NOT_RUN && rejection.reason() != EndReason.NONE) {
             if (reason == rejection.reason()) {

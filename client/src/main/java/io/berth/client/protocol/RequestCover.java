@@ -49,7 +49,7 @@ final class RequestCover {
         asking++;
     }
 
-    /** Counts a request as placed or finished. Returns whether a held call now needs its own. */
+    /** Counts a request as placed or finished. Returns whether a held call needs a request now. */
     boolean requestClosed() {
         asking--;
         isFull &= asking > 0 || held > 0;
@@ -63,7 +63,7 @@ final class RequestCover {
         return wasFull;
     }
 
-    /** Whether a call of this priority outranks an open request, and so needs its own. */
+    /** Whether a call of this priority outranks an open request, and so needs its own request. */
     boolean isUrgent(final int priority) {
         return priority < askedPriority;
     }

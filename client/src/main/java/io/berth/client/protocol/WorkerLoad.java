@@ -20,7 +20,7 @@ final class WorkerLoad {
         demand += share;
     }
 
-    /** Returns the expected slowdown of a run in thousandths; none if the load is unknown. */
+    /** Returns the expected slowdown of a run in thousandths, or 1,000 if the load is unknown. */
     int slowdown() {
         return available == 0 ? CpuLoad.ONE : CpuLoad.slowdown(demand, available);
     }

@@ -196,12 +196,14 @@ public final class ClientDriver implements AutoCloseable {
                 : new WaitingIdleStrategy(new PacedWaiter(peer), longestNs, sockets::wake);
     }
 
-    /** Shortens a wait of the thread that runs the driver to what the driver allows. */
+    /** Caps a wait at the longest time for which the media driver may go without running. */
     public static long boundWaitNs(final long longestNs) {
         return Math.min(longestNs, DRIVERS_LONGEST_NS);
     }
 
-    /** Returns a duty cycle for the thread that polls. It can be lent if it runs the driver. */
+    /**
+     * Returns the polling thread's duty cycle. Other threads can borrow it if it runs the driver.
+     */
     public DutyCycle newDutyCycle() {
         return new DutyCycle(invoker == null ? null : sockets, this::wake);
     }

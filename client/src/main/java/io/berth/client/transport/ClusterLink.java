@@ -72,7 +72,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     private final DirectBuffer version = version();
     private boolean hasSaidVersion;
 
-    /** The login state; an unused dummy if the owner supplies other credentials. */
+    /** The login state; an unused placeholder if the context has another credentials supplier. */
     private final Login login;
 
     private DirectBuffer resumption;
@@ -138,9 +138,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
         return hasSaidVersion;
     }
 
-    /**
-     * Sends the session ticket. Until then, a new leader drops all its messages, keep-alives too.
-     */
+    /** Sends the session ticket, without which a new leader drops all of the session's messages. */
     private boolean resume() {
         owesResumption = owesResumption && cluster.offer(resumption, 0, resumption.capacity()) <= 0;
         return !owesResumption;

@@ -39,9 +39,7 @@ public final class Login implements CredentialsSupplier {
         identity = key.get();
     }
 
-    /**
-     * Returns the login of a peer that operates the cluster, and so may take a reserved session.
-     */
+    /** Returns the login of an operator, who may use one of the cluster's reserved sessions. */
     public static Login ofOperator(final Supplier<Identity> key) {
         final Login login = new Login(false, key);
         login.isOperator = true;

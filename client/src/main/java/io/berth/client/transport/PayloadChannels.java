@@ -9,16 +9,16 @@ import io.berth.wire.PayloadLimits;
  * whose control port is the next higher one.
  */
 public final class PayloadChannels {
-    /** Run and ResultAck, client to worker. */
+    /** The stream id for Run and ResultAck messages, from client to worker. */
     public static final int RUN_STREAM_ID = 11;
 
-    /** Result, RunStatus and RunRefused, worker to client. */
+    /** The stream id for Result, RunStatus and RunRefused messages, from worker to client. */
     public static final int ANSWER_STREAM_ID = 12;
 
-    /** Largest message of the stream with its header, fields and attributes. */
+    /** The maximum length of a message in bytes, including its header, fields and attributes. */
     public static final int MAX_MESSAGE_LENGTH = PayloadLimits.INLINE + 8_192;
 
-    /** The largest message of a stream is an eighth of its term. */
+    /** The Aeron term length in bytes. A message can be at most an eighth of it. */
     public static final int TERM_LENGTH = 1024 * 1024;
 
     /**

@@ -2,12 +2,12 @@ package io.berth.client.transport;
 
 /** A pair of streams between a client and a worker. Chunks have their own (rule 42). */
 public enum StreamPair {
-    /** Placements, and payloads and results that fit one message. */
+    /** Carries placements, and payloads and results that fit one message. */
     SMALL(
             PayloadChannels.RUN_STREAM_ID,
             PayloadChannels.ANSWER_STREAM_ID,
             PayloadChannels.TERM_LENGTH),
-    /** Chunks and credits. All transfers together have at most half a term in flight. */
+    /** Carries chunks and credits. All transfers together have at most half a term in flight. */
     BULK(13, 14, 256 * 1024);
 
     /** Stream id from client to worker. */

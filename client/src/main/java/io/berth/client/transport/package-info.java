@@ -1,4 +1,2 @@
-/**
- * What clients and workers share below the protocol: cluster sessions, payload channels, checksums.
- */
+/** The transport that clients and workers share: cluster sessions and payload channels. */
 package io.berth.client.transport;
