@@ -22,18 +22,18 @@ import java.util.zip.CheckedInputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
-/** A zip or jar that is within the limits and safe to unpack. Its file must stay as it is. */
+/** A zip or jar that is within the size limits and safe to unpack. Its file must not change. */
 public final class Archive {
-    /** Of the zip. */
+    /** The maximum size of the zip file. */
     public static final long MAX_BYTES = 50L << 20;
 
-    /** Of its files together. */
+    /** The maximum total size of the unpacked files. */
     public static final long MAX_UNPACKED_BYTES = 250L << 20;
 
-    /** Files, links and directories. */
+    /** The maximum number of files, links and directories together. */
     public static final int MAX_ENTRIES = 100_000;
 
-    /** What {@link FunctionRuntime#PROVIDED} runs. */
+    /** The name of the executable that {@link FunctionRuntime#PROVIDED} runs. */
     public static final String BOOTSTRAP = "bootstrap";
 
     private static final Set<PosixFilePermission> EXECUTABLE =
@@ -47,7 +47,7 @@ public final class Archive {
     private final long bytes;
     private final List<String> names;
 
-    /** Hears how much of a disk is needed before anything is written, and may refuse. */
+    /** Reserves disk space before anything is unpacked, or throws if there is too little. */
     public interface Room {
         void reserve(long diskBytes) throws IOException;
     }
@@ -63,9 +63,9 @@ public final class Archive {
     }
 
     /**
-     * Reads all of a zip, so that what workers would refuse is refused now.
+     * Reads and validates the whole zip, so that an invalid one is rejected before workers get it.
      *
-     * @throws BadCode where it can't be the code of a function.
+     * @throws BadCode if the file is not valid function code.
      */
     public static Archive of(final Path file) throws IOException {
         try (ZipFile zip = open(file)) {
@@ -77,7 +77,7 @@ public final class Archive {
         } catch (final FileSystemException e) {
             throw e;
         } catch (final IOException e) {
-            throw new BadCode("the code is no whole zip or jar (" + e.getMessage() + ")");
+            throw new BadCode("the code is not a valid zip or jar (" + e.getMessage() + ")");
         }
     }
 
@@ -85,22 +85,22 @@ public final class Archive {
         return file;
     }
 
-    /** SHA-256 of the zip. */
+    /** Returns the SHA-256 digest of the zip file. */
     public String digest() {
         return digest;
     }
 
-    /** Length of the zip. */
+    /** Returns the length of the zip file. */
     public long bytes() {
         return bytes;
     }
 
-    /** Paths of its files and links, sorted. */
+    /** Returns the sorted paths of the archive's files and links. */
     public List<String> names() {
         return names;
     }
 
-    /** Shows the first 256 KiB of each file whose path is wanted. */
+    /** Passes the first 256 KiB of each file whose path matches to the reader. */
     public void read(final Predicate<String> isWanted, final BiConsumer<String, byte[]> reader)
             throws IOException {
         try (ZipFile zip = open(file)) {
@@ -116,10 +116,10 @@ public final class Archive {
     }
 
     /**
-     * Unpacks a zip into a new directory, which every user may read. Of its modes only "executable"
-     * is kept. After a failure the caller deletes the directory.
+     * Unpacks a zip into a new, world-readable directory. Only the executable bit of each file mode
+     * is kept. After a failure, the caller must delete the directory.
      *
-     * @throws BadCode where it can't be the code of a function.
+     * @throws BadCode if the file is not valid function code.
      */
     public static void unpack(final Path file, final Path directory, final Room room)
             throws IOException {
@@ -150,14 +150,15 @@ public final class Archive {
         }
     }
 
-    /** Zips of Windows have no modes. */
+    /** Treats mode 0 as executable, because zips created on Windows have no file modes. */
     private static boolean isExecutable(final String name, final int mode) {
         return mode == 0 || (mode & ANY_EXECUTES) != 0 || name.equals(BOOTSTRAP);
     }
 
     private static ZipFile open(final Path file) throws IOException {
         checkZipped(Files.size(file));
-        // The JDK counts entries without an object for each; a million would fill the heap.
+        // Count entries with the JDK, which creates no object per entry: a million objects would
+        // fill the heap.
         try (java.util.zip.ZipFile counted =
                 new java.util.zip.ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
             checkEntries(counted.size());
@@ -165,7 +166,7 @@ public final class Archive {
         return ZipFile.builder().setPath(file).setIgnoreLocalFileHeader(true).get();
     }
 
-    /** Writes no more than the entry has announced. */
+    /** Copies at most the entry's declared size, and verifies its size and checksum. */
     private static void copy(final ZipFile zip, final ZipArchiveEntry entry, final OutputStream out)
             throws IOException {
         try (CheckedInputStream in =
@@ -180,7 +181,7 @@ public final class Archive {
             }
             if (count >= 0 || left != 0 || in.getChecksum().getValue() != entry.getCrc()) {
                 throw new BadCode(
-                        "'" + entry.getName() + "' in the zip is damaged: make the zip anew");
+                        "'" + entry.getName() + "' in the zip is damaged: create the zip again");
             }
         }
     }

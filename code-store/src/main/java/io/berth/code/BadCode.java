@@ -1,10 +1,10 @@
 package io.berth.code;
 
-/** Code, handler or environment that no function can have. Its one line says what is right. */
+/** A function's code, handler or environment is invalid. The one-line message gives the remedy. */
 public class BadCode extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    /** It is beyond a limit of {@link Archive}. */
+    /** The code exceeds one of the limits of {@link Archive}. */
     public static final class TooLarge extends BadCode {
         private static final long serialVersionUID = 1L;
 
@@ -12,11 +12,11 @@ public class BadCode extends IllegalArgumentException {
             super(
                     "the code of a function has at most "
                             + limit
-                            + ": leave out what it does not need");
+                            + ": remove files that it does not need");
         }
     }
 
-    /** Names in the line are the user's, and reach terminals. */
+    /** Replaces control characters, because the message quotes user input and reaches terminals. */
     public BadCode(final String line) {
         super(line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?"));
     }

@@ -18,9 +18,9 @@ import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
 /**
- * Unpacked code on a worker's disk, within a bound. What no sandbox uses goes when room is needed,
- * the longest unused first. Environments are kept in memory alone. What an earlier process has left
- * is not trusted, but deleted at the first use. Any thread.
+ * A size-limited cache of unpacked code on a worker's disk. Code that no sandbox uses is evicted in
+ * LRU order. Environment variables stay in memory only. Files left by an earlier process are not
+ * trusted, and are deleted on first use. Thread-safe.
  */
 public final class CodeCache {
     private static final int MAX_MANIFESTS = 256;
@@ -30,19 +30,19 @@ public final class CodeCache {
     private final long mostBytes;
     private final CodeSource source;
 
-    /** Bounds the zips on the disk, and their lists of entries in memory. */
+    /** Limits concurrent loads, each of which keeps a zip on disk and its entry list in memory. */
     private final Semaphore loaders = new Semaphore(2, true);
 
     private final Object preparation = new Object();
     private boolean isPrepared;
 
-    // Guarded by this, which is never held during I/O. Both maps are in the order of use.
+    // Guarded by this, which is never held during I/O. Both maps are in LRU order.
     private final Map<CodeKey, CompletableFuture<Manifest>> manifests =
             new LinkedHashMap<>(16, 0.75f, true);
     private final Map<CodeKey, Tree> trees = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    /** The code of one sandbox; its directory stays until it is closed. */
+    /** A sandbox's handle on cached code. The directory is not evicted until this is closed. */
     public final class Code implements AutoCloseable {
         private final Manifest manifest;
         private final Tree tree;
@@ -63,25 +63,25 @@ public final class CodeCache {
             return manifest;
         }
 
-        /** Shared by sandboxes, so for reading alone. */
+        /** Returns the code's directory, which sandboxes share and must not modify. */
         public Path directory() {
             return tree.path;
         }
 
-        /** Does no I/O. */
+        /** Releases the code for eviction, without doing I/O. */
         @Override
         public void close() {
             synchronized (CodeCache.this) {
                 if (!isClosed) {
                     isClosed = true;
                     tree.users--;
-                    trees.replace(tree.key, tree, tree); // counts as a use
+                    trees.replace(tree.key, tree, tree); // marks it as recently used
                 }
             }
         }
     }
 
-    /** One unpacked archive. A name is never used twice, so deleting meets no loading. */
+    /** One unpacked archive. Paths are never reused, so a deletion cannot race with a load. */
     private final class Tree {
         private final CodeKey key;
         private final Path path = directory.resolve("code-" + UUID.randomUUID());
@@ -94,11 +94,7 @@ public final class CodeCache {
         }
     }
 
-    /**
-     * Touches nothing yet.
-     *
-     * @param directory of this cache alone.
-     */
+    /** Creates a cache without touching the disk. No other cache may use the directory. */
     public CodeCache(final Path directory, final long mostBytes, final CodeSource source) {
         this.directory = directory.toAbsolutePath();
         this.mostBytes = mostBytes;
@@ -106,11 +102,11 @@ public final class CodeCache {
     }
 
     /**
-     * Fetches, checks and unpacks what is missing, once for all who ask meanwhile.
+     * Returns a function's code, first fetching, verifying and unpacking it if it is not cached.
+     * Concurrent callers share one load.
      *
-     * @param tenant of the function, as the cell names it.
-     * @param digest of the manifest.
-     * @throws IOException with one line that says why the function can't start.
+     * @param digest the digest of the manifest.
+     * @throws IOException with a one-line reason why the function cannot start.
      */
     public Code acquire(final String tenant, final String digest) throws IOException {
         final Code code = new Code(manifest(tenant, digest));
@@ -118,19 +114,19 @@ public final class CodeCache {
             fill(code.tree.loaded, () -> load(code.tree), () -> forget(code.tree));
         }
         if (!Files.isDirectory(await(code.tree.loaded)) && !code.isFirst) {
-            // Somebody has cleaned up under the running worker.
+            // The directory was deleted from outside while the worker was running.
             forget(code.tree);
             return acquire(tenant, digest);
         }
         return code;
     }
 
-    /** What it takes of the disk, as counted against its bound. */
+    /** Returns the disk space that counts against the cache's limit. */
     public synchronized long bytes() {
         return bytes;
     }
 
-    /** Deletes the code that no sandbox uses, and what an earlier process has left. */
+    /** Deletes the code that no sandbox uses, and files left by an earlier process. */
     public void evictUnused() throws IOException {
         if (!Files.isWritable(directory)) {
             return;
@@ -165,7 +161,7 @@ public final class CodeCache {
         return await(known);
     }
 
-    /** However the work fails, those who wait hear of it, and the next one tries anew. */
+    /** Completes the future with the work's result, or runs {@code undo} and fails the future. */
     private <T> void fill(
             final CompletableFuture<T> result, final Callable<T> work, final Runnable undo) {
         try {
@@ -250,7 +246,7 @@ public final class CodeCache {
         }
     }
 
-    /** Returns what has to go for it; nothing goes in vain. */
+    /** Reserves space and returns the trees to delete for it. Evicts nothing if it cannot fit. */
     private synchronized List<Tree> reserve(final Tree tree, final long size) throws IOException {
         final List<Tree> evicted = new ArrayList<>();
         long staying = bytes;

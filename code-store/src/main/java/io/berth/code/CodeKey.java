@@ -6,13 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Names a file of the store. Tenants share none, so a digest alone leads nowhere. */
+/** Identifies a file in the code store. Tenants share no files, so the digest is not enough. */
 public record CodeKey(String tenant, String digest) {
     private static final int TENANT_DIGITS = 32;
     private static final Pattern FILE_NAME = Pattern.compile("[0-9a-f]{32}-[0-9a-f]{64}");
 
     /**
-     * @throws BadCode where these are no name and no digest.
+     * @throws BadCode if the tenant is empty or the digest is malformed.
      */
     public CodeKey {
         if (tenant.isEmpty() || !Sha256.isDigest(digest)) {
@@ -20,12 +20,12 @@ public record CodeKey(String tenant, String digest) {
         }
     }
 
-    /** Safe in a path whatever the tenant is called. */
+    /** Returns a file name that is safe in a path, whatever the tenant's name contains. */
     public String fileName() {
         return tenantPrefix() + digest;
     }
 
-    /** What the names of all files of the tenant begin with. */
+    /** Returns the prefix that the names of all the tenant's files share. */
     String tenantPrefix() {
         return Sha256.of(tenant.getBytes(StandardCharsets.UTF_8)).substring(0, TENANT_DIGITS) + '-';
     }
@@ -34,12 +34,11 @@ public record CodeKey(String tenant, String digest) {
         return FILE_NAME.matcher(name).matches();
     }
 
-    /** Whether a file of a store has the content that its name says. */
+    /** Whether a stored file's content matches the digest in its name. */
     public static boolean isIntact(final Path file) throws IOException {
         return file.toString().endsWith('-' + Sha256.of(file));
     }
 
-    /** For people. */
     @Override
     public String toString() {
         return "code " + digest.substring(0, 12) + " of tenant " + tenant;

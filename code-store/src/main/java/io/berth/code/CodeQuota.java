@@ -3,14 +3,13 @@ package io.berth.code;
 import io.berth.control.ControlException;
 
 /**
- * The quota of a tenant as it applies to one new file.
+ * A tenant's code quota, as it applies to one new file.
  *
- * @param megabytes the most that the tenant's files may take on a node, in MiB; 0 means no quota.
- * @param isDocument whether the file holds settings rather than code. These may exceed the quota a
- *     little, since even deleting a version can store one.
+ * @param megabytes the maximum size of the tenant's files on a node, in MiB; 0 means no quota.
+ * @param isDocument whether the file holds settings rather than code. Settings may exceed the quota
+ *     a little, because even deleting a version can store a settings file.
  */
 public record CodeQuota(long megabytes, boolean isDocument) {
-    /** No quota. */
     public static final CodeQuota NONE = new CodeQuota(0, false);
 
     private static final long DOCUMENT_MARGIN_MB = 16;

@@ -3,19 +3,19 @@ package io.berth.code;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Where code can be had. What it gives has the digest that was asked for. Any thread. */
+/** A thread-safe source of code. The content it returns always matches the requested digest. */
 public interface CodeSource {
-    /** A document of at most {@link Manifest#MAX_BYTES}. */
+    /** Returns a manifest or other document of at most {@link Manifest#MAX_BYTES}. */
     byte[] get(String tenant, String digest) throws IOException;
 
     /**
-     * Writes an archive or a document to a file, which is of no use after a failure.
+     * Downloads an archive or a document to a file, whose content is undefined after a failure.
      *
      * @throws java.nio.file.FileSystemException if the file cannot be written.
      */
     void download(String tenant, String digest, Path file) throws IOException;
 
-    /** The manifest that the code of a function names. */
+    /** Returns the manifest with this digest, after checking that it belongs to the tenant. */
     default Manifest manifest(final String tenant, final String digest) throws IOException {
         final Manifest manifest = Manifest.parse(get(tenant, digest));
         if (!manifest.tenant().equals(tenant)) {

@@ -29,24 +29,24 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * The code on one node's disk, within a bound. A file gets its name when it is whole, checked and
- * on the disk, and never changes. Nothing is made before the first one comes. Any thread.
+ * The size-limited store of code on one node's disk. A file gets its final name once it is
+ * complete, verified and synced, and never changes. The directory is created lazily. Thread-safe.
  */
 public final class CodeStore {
-    /** In the directory of a node, and in a backup. */
+    /** The name of the store's subdirectory in a node's directory and in a backup. */
     public static final String DIRECTORY = "code";
 
-    /** Unused code stays for so long. */
+    /** How long unused code is kept. */
     public static final long GRACE_NS = TimeUnit.HOURS.toNanos(1);
 
-    /** And so long where its room is needed: time for a deployment to name what it has put. */
+    /** How long unused code is kept if space is short: enough for a deployment to refer to it. */
     public static final long SHORT_GRACE_NS = TimeUnit.MINUTES.toNanos(2);
 
     private static final long UPLOAD_SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int MAX_UPLOADS = 256;
 
-    /** What a file counts at least, which also bounds their number, and so the heap. */
+    /** The minimum size charged for a file, which limits the file count and so the heap use. */
     private static final long LEAST_BYTES = 32 << 10;
 
     private static final String PARTIAL = ".partial-";
@@ -61,7 +61,7 @@ public final class CodeStore {
     private final Map<Long, Upload> uploads = new HashMap<>();
     private Map<String, Stored> files;
 
-    /** When it last heard what is in use. Nothing ages while it hears nothing. */
+    /** The time of the last {@link #mark}. Files do not age between marks. */
     private long markedNs;
 
     private final class Stored {
@@ -71,7 +71,7 @@ public final class CodeStore {
 
         private boolean isOfSnapshot;
 
-        /** The archive that it names, if any; null: not read yet. */
+        /** The archive that this file refers to, if any; null until the file has been read. */
         private volatile List<CodeKey> names;
 
         Stored(final Path path) throws IOException {
@@ -83,8 +83,8 @@ public final class CodeStore {
     private record Upload(CodeKey key, long length, long heardNs) {}
 
     /**
-     * @param spareBytes how much more of the disk it may take now.
-     * @param log takes one line for what an operator should know.
+     * @param spareBytes supplies how much more disk space the store may use now.
+     * @param log receives one-line warnings for the operator.
      */
     public CodeStore(
             final Path directory,
@@ -100,7 +100,7 @@ public final class CodeStore {
         markedNs = clockNs.getAsLong();
     }
 
-    /** The whole files of the store in the directory of a node or of a backup. */
+    /** Returns the completely stored code files in the directory of a node or a backup. */
     public static List<Path> filesOf(final Path nodeDir) throws IOException {
         return FileTrees.list(nodeDir.resolve(DIRECTORY)).stream()
                 .filter(file -> CodeKey.isFileName(file.getFileName().toString()))
@@ -108,15 +108,15 @@ public final class CodeStore {
     }
 
     /**
-     * Sets room aside for a file.
+     * Reserves space for a file and starts its upload.
      *
-     * @return the number of its upload; 0: it is here, and counts as new.
+     * @return the upload id, or 0 if the file is already stored, which restarts its grace period.
      */
     public long offer(final CodeKey key, final long length) throws IOException {
         return offer(key, length, CodeQuota.NONE);
     }
 
-    /** The same within the quota of the file's tenant. */
+    /** Like {@link #offer(CodeKey, long)}, but enforces the tenant's quota. */
     public long offer(final CodeKey key, final long length, final CodeQuota quota)
             throws IOException {
         if (length < 0) {
@@ -127,11 +127,7 @@ public final class CodeStore {
         return stored != null && check(stored) ? 0 : beginWithin(quota, key, length);
     }
 
-    /**
-     * Takes a piece, also twice.
-     *
-     * @return whether the file is whole and on the disk.
-     */
+    /** Writes a chunk, idempotently. Returns whether the file is now complete and synced. */
     public boolean write(final CodeKey key, final long id, final long offset, final byte[] piece)
             throws IOException {
         try {
@@ -149,7 +145,7 @@ public final class CodeStore {
             if (offset + piece.length < length) {
                 return false;
             }
-            // Out of the reach of further pieces while it is checked.
+            // Rename the file so that further chunks cannot change it during verification.
             commit(key, Files.move(partial(id), partial(-id)));
             end(key, id);
             return true;
@@ -159,7 +155,7 @@ public final class CodeStore {
         }
     }
 
-    /** Gets a file that this node lacks from the others. */
+    /** Downloads a missing file from the other nodes. */
     public void fetch(final CodeKey key, final CodeSource others) throws IOException {
         final long id = begin(key, 0);
         final Path file = partial(-id);
@@ -174,7 +170,6 @@ public final class CodeStore {
         }
     }
 
-    /** Whether the file is here. */
     public synchronized boolean has(final CodeKey key) throws IOException {
         final String name = key.fileName();
         if (files().containsKey(name) && !Files.exists(directory.resolve(name))) {
@@ -183,7 +178,7 @@ public final class CodeStore {
         return files.containsKey(name);
     }
 
-    /** Writes a file out. One that turns out damaged is deleted; the reader sees that by itself. */
+    /** Copies a file to the stream, and deletes it if it is corrupt. The reader must verify it. */
     public void read(final CodeKey key, final OutputStream out) throws IOException {
         final Path file = directory.resolve(key.fileName());
         try (InputStream in = Files.newInputStream(file)) {
@@ -205,9 +200,9 @@ public final class CodeStore {
     }
 
     /**
-     * Hears all that the state names, and deletes what has been unused for long enough.
+     * Marks the files that the replicated state refers to, and deletes long-unused files.
      *
-     * @return what is in use and not here.
+     * @return the files that are in use but missing from this node.
      */
     public Set<CodeKey> mark(final Collection<CodeKey> roots) throws IOException {
         final long startNs = clockNs.getAsLong();
@@ -228,7 +223,7 @@ public final class CodeStore {
         return missing;
     }
 
-    /** A snapshot was taken: what it may name stays for its backup, until the next one. */
+    /** Retains the files that a new snapshot may refer to until the next snapshot, for backups. */
     public synchronized void onSnapshot() throws IOException {
         for (final Stored stored : files().values()) {
             stored.isOfSnapshot = markedNs - stored.usedNs < SHORT_GRACE_NS;
@@ -236,9 +231,9 @@ public final class CodeStore {
     }
 
     /**
-     * Checks every file and deletes those that are damaged.
+     * Verifies every file and deletes corrupt ones.
      *
-     * @param pace is given the length of each file first. It waits, and returns whether to go on.
+     * @param pace gets each file's length first, may block, and returns whether to continue.
      */
     public void scrub(final LongPredicate pace) throws IOException {
         final List<Stored> all;
@@ -252,12 +247,12 @@ public final class CodeStore {
             try {
                 check(stored);
             } catch (final NoSuchFileException ignored) {
-                // Nothing names it any more, or the next mark finds it missing.
+                // The file is no longer in use, or the next mark will report it as missing.
             }
         }
     }
 
-    /** Null where the root is not here. */
+    /** Returns the archive that a manifest refers to, if any, or null if the root is missing. */
     private List<CodeKey> namedBy(final CodeKey root) throws IOException {
         final Stored stored = use(root);
         if (stored != null && stored.names == null && check(stored)) {
@@ -313,7 +308,7 @@ public final class CodeStore {
         }
     }
 
-    /** The longest unused first. */
+    /** Returns the files unused for at least this long, least recently used first. */
     private List<Stored> unusedFor(final long ns) throws IOException {
         return files().values().stream()
                 .filter(stored -> markedNs - stored.usedNs >= ns)
@@ -359,7 +354,7 @@ public final class CodeStore {
         final String prefix = key.tenantPrefix();
         final Predicate<Stored> isOwn =
                 stored -> stored.path.getFileName().toString().startsWith(prefix);
-        // An upload of the same file that is repeated counts once.
+        // A retried upload of the same file counts only once.
         long held =
                 uploads.values().stream()
                                 .filter(
@@ -395,7 +390,7 @@ public final class CodeStore {
         }
         makeRoom(length);
         if (!Files.isDirectory(directory)) {
-            // Environments hold secrets.
+            // Restrict access, because manifests contain environment variables with secrets.
             Files.createDirectory(
                     directory,
                     PosixFilePermissions.asFileAttribute(
@@ -408,7 +403,7 @@ public final class CodeStore {
         return id;
     }
 
-    /** Returns the length of its file. */
+    /** Restarts the upload's idle timeout and returns the expected length of its file. */
     private synchronized long resume(final CodeKey key, final long id) throws IOException {
         if (!isOpen(key, id)) {
             throw new IOException(
@@ -436,7 +431,7 @@ public final class CodeStore {
                 throw new IOException(
                         "the uploaded data has a different digest: did the file change?");
             }
-            DurableFiles.sync(partial); // here, so that the lock is not held for long
+            DurableFiles.sync(partial); // sync before taking the lock, to hold it only briefly
             synchronized (this) {
                 final Path file = directory.resolve(key.fileName());
                 DurableFiles.rename(partial, file);

@@ -7,16 +7,16 @@ import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The one way to give a function code: first the nodes have it, then its settings name it. */
+/** Deploys code in the required order: store it on the nodes, then refer to it in settings. */
 public final class Deployment {
     private Deployment() {}
 
     /**
-     * Stores archive and manifest on a majority of nodes.
+     * Stores the archive and the manifest on a majority of nodes.
      *
-     * @param archive null: it is the one that the function has.
-     * @return the settings with that code, to be given to the cell at once: nodes delete code that
-     *     no function names.
+     * @param archive null if the function keeps its current archive.
+     * @return settings that refer to the code. Send them to the cluster immediately, because nodes
+     *     delete code that no function refers to.
      */
     public static FunctionSettings store(
             final CodeClient nodes,
@@ -41,7 +41,7 @@ public final class Deployment {
                 });
     }
 
-    /** Settings that keep their code keep the label of its runtime, too. */
+    /** Returns the settings with the runtime label of {@code former}, for unchanged code. */
     public static FunctionSettings withRuntimeOf(
             final FunctionSettings former, final FunctionSettings settings) {
         final String labels = labels(settings, labelsOf(former).filter(Deployment::isOfRuntime));
@@ -53,7 +53,7 @@ public final class Deployment {
                 Stream.concat(labelsOf(settings).filter(label -> !isOfRuntime(label)), ofRuntime)
                         .collect(Collectors.joining(","));
         if (!LabelText.isValid(labels)) {
-            throw new BadCode("with that of its runtime, a function has " + LabelText.RULE);
+            throw new BadCode("including its runtime label, a function may have " + LabelText.RULE);
         }
         return labels;
     }

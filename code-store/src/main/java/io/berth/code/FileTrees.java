@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Directories that hold code. */
+/** Helpers for the directories that hold code. */
 public final class FileTrees {
     private FileTrees() {}
 
-    /** Deletes a file, or a directory with all in it, if it is there. Follows no link. */
+    /** Deletes a file or a directory tree if it exists. Symbolic links are not followed. */
     public static void delete(final Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             for (final Path child : list(path)) {
@@ -25,7 +25,7 @@ public final class FileTrees {
         Files.deleteIfExists(path);
     }
 
-    /** What is in a directory; nothing where there is none. */
+    /** Returns the entries of a directory, or an empty list if it does not exist. */
     public static List<Path> list(final Path directory) throws IOException {
         try (Stream<Path> children = Files.list(directory)) {
             return children.toList();
@@ -34,7 +34,7 @@ public final class FileTrees {
         }
     }
 
-    /** The cause of a failure in the words of the operating system, without a path. */
+    /** Returns the operating system's error text for a failure, without the path. */
     public static String reason(final Throwable failure) {
         if (failure.getCause() instanceof IOException cause) {
             return reason(cause);
@@ -42,7 +42,7 @@ public final class FileTrees {
         if (!(failure instanceof FileSystemException refusal)) {
             return failure.getMessage() == null ? failure.toString() : failure.getMessage();
         }
-        // For these three the JDK has a class in place of a text.
+        // The JDK reports these three errors by exception class, without a text.
         if (refusal instanceof AccessDeniedException) {
             return "Permission denied";
         }

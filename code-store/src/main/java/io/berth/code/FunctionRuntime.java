@@ -2,30 +2,30 @@ package io.berth.code;
 
 import java.util.Locale;
 
-/** What runs the code of a function in a process. */
+/** The language runtime that runs a function's code in a process. */
 public enum FunctionRuntime {
-    /** Its handler is {@code module.function}. */
+    /** Python, with a handler of the form {@code module.function}. */
     PYTHON,
-    /** Its handler is {@code file.export}. */
+    /** Node.js, with a handler of the form {@code file.export}. */
     NODE,
-    /** Its handler is {@code pkg.Class} or {@code pkg.Class::method}. */
+    /** Java, with a handler of the form {@code pkg.Class} or {@code pkg.Class::method}. */
     JAVA,
-    /** The executable {@code bootstrap} of the code, which speaks the Runtime API itself. */
+    /** A custom runtime: the code's {@code bootstrap} executable calls the Runtime API itself. */
     PROVIDED,
-    /** Its handler is a class that implements Berth's {@code FunctionHandler}. */
+    /** Java, with a handler class that implements Berth's {@code FunctionHandler}. */
     HANDLER;
 
-    /** As people and manifests write it. */
+    /** Returns the lower-case name that users and manifests use. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What workers that have it carry, and its functions require. */
+    /** Returns the label that workers with this runtime have and that its functions require. */
     public String label() {
         return "runtime=" + (this == HANDLER ? JAVA : this).text();
     }
 
-    /** Also takes Lambda's names, such as {@code nodejs22.x}. The version is that of the worker. */
+    /** Parses a name, also Lambda's such as {@code nodejs22.x}, ignoring any version in it. */
     public static FunctionRuntime parse(final String name) {
         for (final FunctionRuntime runtime : values()) {
             if (name.strip().matches("(?i)" + runtime + "(js)?( ?[0-9.][0-9a-z.]*)?")) {

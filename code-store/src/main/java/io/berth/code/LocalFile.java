@@ -8,8 +8,8 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 
 /**
- * Writes a file, and fails only with a {@link FileSystemException}. That tells a full disk from a
- * failure of the node or the archive that is being read.
+ * A file output stream that throws only {@link FileSystemException}, so that callers can tell a
+ * full disk from a failure of the node or archive being read.
  */
 final class LocalFile extends OutputStream {
     private final Path file;

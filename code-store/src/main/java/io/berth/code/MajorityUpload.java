@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Sends one file to all nodes at once, and waits until most of them have it on their disks. */
+/** Uploads one file to all nodes in parallel, and waits until a majority has it on disk. */
 final class MajorityUpload {
-    /** A node waits 10 s for a request, so a line of 50 kB/s to each will do. */
+    /** The chunk size. A node allows 10 s per request, so about 50 kB/s to each node is enough. */
     private static final int PIECE_BYTES = 512 << 10;
 
     private static final int SILENCE_MS = 20_000;
 
-    /** For the others, once a majority has it. Who is slower fetches it from them. */
+    /** How long to wait for the other nodes after a majority. Slower nodes fetch the file later. */
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final CodeKey code;
@@ -38,7 +38,7 @@ final class MajorityUpload {
     private int running;
     private int stored;
 
-    /** Is read once for each node. */
+    /** The content to upload, which is opened once for each node. */
     interface Content {
         InputStream open() throws IOException;
     }
@@ -103,7 +103,7 @@ final class MajorityUpload {
         }
     }
 
-    /** The nodes say how many they are, and one that has two addresses counts once. */
+    /** Starts uploads to the members that a node reports. Returns false if its id was seen. */
     private synchronized boolean isNew(final Fields node) throws IOException {
         final long id = node.number("node");
         final List<ControlChannel> all = CodeClient.learn(nodes, node);

@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * All that a worker needs to run a function in a process. Its digest is the function's code in the
- * state machine.
+ * Everything that a worker needs to run a function in a process. The state machine stores the
+ * manifest's digest as the function's code.
  *
- * @param archive digest of the zip.
- * @param archiveBytes length of the zip.
- * @param handler as its {@link FunctionRuntime} wants it.
- * @param attributes kept for whoever deploys; they mean nothing to workers.
+ * @param archive the digest of the zip.
+ * @param archiveBytes the length of the zip.
+ * @param handler the entry point, in the form that the {@link FunctionRuntime} expects.
+ * @param attributes metadata for deployment tools, which workers ignore.
  */
 public record Manifest(
         String tenant,
@@ -34,7 +34,7 @@ public record Manifest(
         String handler,
         Map<String, String> environment,
         Map<String, String> attributes) {
-    /** Of a manifest, and of any other document in the store. */
+    /** The maximum size of a manifest or any other document in the code store. */
     public static final int MAX_BYTES = 256 << 10;
 
     private static final int MAX_ENVIRONMENT_BYTES = 32 << 10;
@@ -42,12 +42,12 @@ public record Manifest(
     private static final String VARIABLE = "environment.";
     private static final String ATTRIBUTE = "attributes.";
 
-    /** By default it would keep thousands of the names that owners have stored, however long. */
+    /** Disables the field name cache, which would retain thousands of long user-chosen names. */
     private static final JsonFactory JSON =
             JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
 
     /**
-     * @throws BadCode where no function can have it.
+     * @throws BadCode if a field is invalid.
      */
     public Manifest {
         if (!NameText.isPossible(tenant) || runtime == null || !Sha256.isDigest(archive)) {
@@ -63,7 +63,7 @@ public record Manifest(
         checkEnvironment(environment);
     }
 
-    /** Whether a variable of the environment may be called so. */
+    /** Whether this is a valid name for an environment variable. */
     public static boolean isVariable(final String name) {
         return name.matches("[A-Za-z_][A-Za-z0-9_]*");
     }
@@ -99,12 +99,12 @@ public record Manifest(
         }
     }
 
-    /** Equal manifests have the same. */
+    /** Returns the SHA-256 digest, which is the same for equal manifests. */
     public String digest() {
         return Sha256.of(toBytes());
     }
 
-    /** One JSON object of strings, in a fixed order. */
+    /** Serialises the manifest as one JSON object of strings, in a fixed order. */
     public byte[] toBytes() {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
@@ -123,7 +123,7 @@ public record Manifest(
         return bytes.toByteArray();
     }
 
-    /** Reads what {@link #toBytes} wrote. */
+    /** Parses the output of {@link #toBytes}. */
     public static Manifest parse(final byte[] bytes) throws IOException {
         final Map<String, String> fields = fields(bytes);
         try {
@@ -136,16 +136,16 @@ public record Manifest(
                     under(VARIABLE, fields),
                     under(ATTRIBUTE, fields));
         } catch (final IllegalArgumentException e) {
-            throw new IOException("its code is no manifest that this version can read", e);
+            throw new IOException("this version of Berth cannot read the function's manifest", e);
         }
     }
 
-    /** The archive that a document names, be it a manifest of a later version. */
+    /** Returns the archive digest in a document, even in a manifest of a later release. */
     static Optional<String> archiveIn(final byte[] document) {
         return Optional.ofNullable(fields(document).get("archive")).filter(Sha256::isDigest);
     }
 
-    /** None where it is no JSON object. */
+    /** Returns the string fields of a JSON object, or an empty map for any other input. */
     private static Map<String, String> fields(final byte[] bytes) {
         final Map<String, String> fields = new HashMap<>();
         try (JsonParser json = JSON.createParser(new String(bytes, StandardCharsets.UTF_8))) {
@@ -177,7 +177,7 @@ public record Manifest(
                 .collect(Collectors.toMap(name -> name.substring(prefix.length()), fields::get));
     }
 
-    /** Without the environment, which holds secrets. */
+    /** Omits the environment variables, which may contain secrets. */
     @Override
     public String toString() {
         return runtime.text() + ' ' + handler + " in " + archive;

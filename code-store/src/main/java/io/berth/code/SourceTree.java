@@ -20,11 +20,11 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /**
- * The files of a directory, or one file, that make the code of a function. Their zip depends on
- * names, content and "executable" alone: not on times, owners or the order on the disk.
+ * The directory or single file that forms a function's code. Its zip is reproducible: it depends
+ * only on names, content and executable bits, not on times, owners or directory order.
  */
 public final class SourceTree {
-    /** What version control, local clusters, Python, editors and desktops leave. */
+    /** Excluded files, left by version control, local clusters, Python, editors and desktops. */
     private static final Pattern LEFT_OUT =
             Pattern.compile(
                     "\\.(git|hg|svn|berth|idea|vscode|DS_Store|mypy_cache|pytest_cache|ruff_cache)|__pycache__|__MACOSX|Thumbs\\.db|\\..*\\.sw[a-p]|\\.[#_].*|#.*#|.*~");
@@ -35,16 +35,10 @@ public final class SourceTree {
     private final SortedMap<String, Source> sources = new TreeMap<>();
     private long bytes;
 
-    /**
-     * @param link its target; null: it is none.
-     */
+    /** A file to pack. {@code link} is a symbolic link's target, or null for other files. */
     private record Source(Path path, int mode, String link, long size, FileTime modified) {}
 
-    /**
-     * Looks at all files and reads none.
-     *
-     * @throws BadCode where they can't be the code of a function.
-     */
+    /** Scans the files without reading them. Throws {@link BadCode} if they are not valid code. */
     public SourceTree(final Path path) throws IOException {
         root = path.toRealPath();
         if (Files.isDirectory(root)) {
@@ -54,7 +48,7 @@ public final class SourceTree {
         }
     }
 
-    /** Whether both looks saw the same files with the same lengths and times. */
+    /** Whether both scans found the same files with the same sizes and modification times. */
     @Override
     public boolean equals(final Object other) {
         return other instanceof SourceTree tree && sources.equals(tree.sources);
@@ -113,20 +107,19 @@ public final class SourceTree {
         Archive.checkEntries(sources.size());
     }
 
-    /** A virtual environment of Python, or a local cluster with its keys. */
+    /** Whether the directory is a Python virtual environment, or a local cluster with its keys. */
     private static boolean belongsToThisMachine(final Path directory) {
         return Files.exists(directory.resolve("pyvenv.cfg"))
                 || Files.exists(directory.resolve("cluster.properties"))
                         && Files.isDirectory(directory.resolve("node-0"));
     }
 
-    /** Writes the zip to a file. */
     public Archive pack(final Path zip) throws IOException {
         try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
             for (final Map.Entry<String, Source> named : sources.entrySet()) {
                 final Source source = named.getValue();
                 final ZipArchiveEntry entry = new ZipArchiveEntry(named.getKey());
-                // A zip holds local time.
+                // Zip timestamps are in local time, so this stores the same value in any time zone.
                 entry.setTime(TIME.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
                 entry.setUnixMode(source.mode());
                 entry.setSize(source.size());

@@ -6,13 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Names of files as UTF-8, whatever the locale is: under that of a service, Java would refuse all
- * but ASCII. URIs carry the bytes as they are.
+ * Converts file names as UTF-8 in any locale; in a service's default locale, Java would reject
+ * non-ASCII names. The conversion uses URIs, which preserve the bytes.
  */
 final class Utf8Paths {
     private Utf8Paths() {}
 
-    /** The relative path of names between slashes. */
+    /** Returns the relative path for a slash-separated name. */
     static Path of(final String name) {
         final String escaped =
                 URLEncoder.encode(name, StandardCharsets.UTF_8)
@@ -22,7 +22,7 @@ final class Utf8Paths {
         return absolute.subpath(0, absolute.getNameCount());
     }
 
-    /** The text of a relative path. */
+    /** Returns a relative path as a slash-separated name. */
     static String text(final Path relative) {
         return Path.of("/").resolve(relative).toUri().getPath().replaceAll("^/|/$", "");
     }

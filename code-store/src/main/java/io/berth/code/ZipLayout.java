@@ -18,25 +18,21 @@ import java.util.zip.ZipEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
-/**
- * Where the entries of a zip go when it is unpacked, so that nothing leads out of its directory.
- */
+/** The unpacked layout of a zip, validated so that no entry escapes the target directory. */
 final class ZipLayout {
     private static final int MAX_PATH_BYTES = 1_024;
     private static final int MAX_NAME_BYTES = 255;
     private static final int BLOCK = 4_096;
 
-    /**
-     * Of all paths together, which are in the heap: one entry can imply hundreds of directories.
-     */
+    /** Limits the heap used by all paths together: one entry can imply hundreds of directories. */
     private static final int MAX_TEXT_BYTES = 16 << 20;
 
     final SortedMap<String, ZipArchiveEntry> files = new TreeMap<>();
 
-    /** Targets by name. */
+    /** The targets of symbolic links, by link name. */
     final SortedMap<String, String> links = new TreeMap<>();
 
-    /** Each after its parent. */
+    /** The directories, sorted so that each follows its parent. */
     final SortedSet<String> directories = new TreeSet<>();
 
     private long bytes;
@@ -51,7 +47,7 @@ final class ZipLayout {
                 Stream.concat(files.keySet().stream(), links.keySet().stream()).toList()) {
             if (directories.contains(name) || files.containsKey(name) && links.containsKey(name)) {
                 throw new BadCode(
-                        "the zip has '" + name + "' as two kinds of file: zip the directory anew");
+                        "the zip has '" + name + "' as two kinds of file: create the zip again");
             }
         }
         if (files.isEmpty()) {
@@ -59,7 +55,7 @@ final class ZipLayout {
         }
     }
 
-    /** No less than it takes when it is unpacked. */
+    /** Returns an upper bound for the disk space of the unpacked files. */
     long diskBytes() {
         return bytes + (long) BLOCK * entries();
     }
@@ -69,7 +65,7 @@ final class ZipLayout {
     }
 
     private void add(final ZipFile zip, final ZipArchiveEntry entry) throws IOException {
-        // Some programs of Windows write their own separator.
+        // Some Windows tools write backslashes as separators.
         final String written = decode(entry.getRawName()).replace('\\', '/');
         final List<String> parts = parts(written);
         if (written.startsWith("/") && !parts.isEmpty() || parts.contains("..")) {
@@ -83,7 +79,7 @@ final class ZipLayout {
         }
         if (!zip.canReadEntryData(entry)
                 || entry.getMethod() != ZipEntry.STORED && entry.getMethod() != ZipEntry.DEFLATED) {
-            throw new BadCode("'" + written + "' is encrypted or not deflated: make a plain zip");
+            throw new BadCode("'" + written + "' is encrypted or not deflated: use a plain zip");
         }
         for (int depth = 1; depth < parts.size(); depth++) {
             addDirectory(String.join("/", parts.subList(0, depth)));
@@ -105,7 +101,7 @@ final class ZipLayout {
             Archive.checkUnpacked(entry.getSize());
             bytes += entry.getSize();
             Archive.checkUnpacked(bytes);
-            // Jars that were merged have names twice; as in a JVM, the last counts.
+            // Merged jars may contain a name twice; as in the JVM, the last entry wins.
             files.put(counted(name), entry);
         }
     }
@@ -124,7 +120,7 @@ final class ZipLayout {
         return path;
     }
 
-    /** A link goes up first, through real directories, then only down: so no chain leads out. */
+    /** Validates a link target: it may only go up and then down, so no link chain can escape. */
     private static String target(final String name, final int depth, final String target) {
         final List<String> parts = parts(target);
         final int ups = Collections.frequency(parts, "..");
@@ -152,7 +148,7 @@ final class ZipLayout {
                 || length(path) > MAX_PATH_BYTES
                 || parts.stream().anyMatch(part -> length(part) > MAX_NAME_BYTES)) {
             throw new BadCode(
-                    "a path in the code has at most %d bytes, %d in one name, and no zero, unlike '%.80s'"
+                    "a path may have at most %d bytes, %d per name, and no NUL: '%.80s'"
                             .formatted(MAX_PATH_BYTES, MAX_NAME_BYTES, path));
         }
         return parts;
@@ -162,7 +158,7 @@ final class ZipLayout {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /** macOS writes UTF-8 without saying so, Windows its old code page. */
+    /** Tries UTF-8, which macOS writes without flagging it, then the legacy Windows code page. */
     private static String decode(final byte[] name) {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(name)).toString();
