@@ -9,15 +9,14 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * The keys that a cell knows, in the order in which they came, and whether it requires one.
- * Immutable. A change that is repeated changes nothing more; one that is refused throws an {@link
- * IllegalArgumentException} of one line.
+ * The immutable list of a cluster's keys, oldest first, and whether a key is required. Changes are
+ * idempotent. A rejected change throws a one-line {@link IllegalArgumentException}.
  */
 public final class AccessList {
-    /** Of a cell that was told nothing. */
+    /** The initial list, which has no keys and requires none. */
     public static final AccessList OPEN = new AccessList(List.of(), false);
 
-    /** Beyond these the oldest withdrawn key is forgotten. Those of nodes always have room. */
+    /** At this limit a new key replaces the oldest revoked key. Node keys are always accepted. */
     static final int MAX_KEYS = 4_096;
 
     private final List<Grant> grants;
@@ -40,12 +39,12 @@ public final class AccessList {
         return isRequired;
     }
 
-    /** Null where the key is null or not known. */
+    /** Returns the key's grant, or null if the key is null or unknown. */
     public Grant find(final PublicKey key) {
         return byKey.get(key);
     }
 
-    /** The current key of this name; null: there is none. */
+    /** Returns the grant of the current key with this name, or null. */
     public Grant current(final String name) {
         return grants.stream()
                 .filter(grant -> grant.name().equals(name) && grant.state() == KeyState.CURRENT)
@@ -53,7 +52,7 @@ public final class AccessList {
                 .orElse(null);
     }
 
-    /** Why the holder of a key, or of none (null), gets no session; null: it gets one. */
+    /** Returns why a peer with this key (null for none) is denied a session, or null if allowed. */
     public Refusal refusal(final PublicKey key) {
         final Grant grant = find(key);
         if (grant != null) {
@@ -65,7 +64,7 @@ public final class AccessList {
         return key == null ? Refusal.NO_KEY : Refusal.UNKNOWN_KEY;
     }
 
-    /** With a new holder, or with other rights for one that has this name and key. */
+    /** Returns a copy with a new key holder, or with new permissions for an existing holder. */
     public AccessList add(final Grant grant) {
         final String name = grant.name();
         check(
@@ -81,7 +80,7 @@ public final class AccessList {
         return change(name, old -> grant.with(old.key(), old.state())).operated();
     }
 
-    /** With a newer key for a holder, whose older ones count until they are withdrawn. */
+    /** Returns a copy with a new key for a holder. Older keys stay valid until they are revoked. */
     public AccessList rotate(final String name, final PublicKey key) {
         checkHolder(name);
         final Grant known = current(name);
@@ -94,7 +93,7 @@ public final class AccessList {
                         .append(known.with(key, KeyState.CURRENT));
     }
 
-    /** With the keys of a holder ended, all or the replaced ones. */
+    /** Returns a copy in which all of a holder's keys, or only the replaced keys, are revoked. */
     public AccessList withdraw(final String name, final boolean replacedOnly) {
         checkHolder(name);
         return change(
@@ -106,12 +105,12 @@ public final class AccessList {
                 .operated();
     }
 
-    /** With keys required, or not. */
+    /** Returns a copy that does or does not require a key. */
     public AccessList require(final boolean required) {
         return new AccessList(grants, required).operated();
     }
 
-    /** With this key in the place of the one that a node had. Never refused. */
+    /** Returns a copy in which this key replaces the node's previous key. Never throws. */
     public AccessList enrol(final int nodeId, final PublicKey key) {
         if (find(key) != null) {
             return this;
@@ -123,7 +122,7 @@ public final class AccessList {
         return new AccessList(all, isRequired);
     }
 
-    /** Returns this list without the key of a node that is no longer a member. Never refused. */
+    /** Returns a copy without the key of a node that is no longer a member. Never throws. */
     public AccessList forgetNode(final String name) {
         final List<Grant> all = new ArrayList<>(grants);
         all.removeIf(grant -> grant.role() == KeyRole.NODE && grant.name().equals(name));

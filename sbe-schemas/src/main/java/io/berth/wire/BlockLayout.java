@@ -7,10 +7,7 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/**
- * Layout of a message or of one entry of a group: a block of fixed length, then groups, then
- * variable data. Immutable.
- */
+/** The immutable layout of an SBE message or group entry: fixed block, groups, variable data. */
 public final class BlockLayout {
     private static final long MAX_UINT32 = 0xFFFF_FFFFL;
 
@@ -30,31 +27,25 @@ public final class BlockLayout {
         this.varData = varData.toArray(new VarData[0]);
     }
 
-    /** Bytes of the fixed fields. */
+    /** Returns the length of the fixed fields in bytes. */
     public int blockLength() {
         return blockLength;
     }
 
-    /** The fixed fields by name. */
+    /** Returns the fixed fields by name. */
     public Map<String, Field> fields() {
         return Collections.unmodifiableMap(fields);
     }
 
-    /** The groups, in their order. */
     public List<Group> groups() {
         return List.of(groups);
     }
 
-    /** The variable data, in its order. */
     public List<VarData> varData() {
         return List.of(varData);
     }
 
-    /**
-     * Walks from a position to the end of this layout.
-     *
-     * @return the position behind it, or the negative code of what is wrong
-     */
+    /** Returns the position after this layout, or a negated {@link StructureCheck} error code. */
     int walk(final DirectBuffer buffer, final int start, final int limit) {
         if (limit - start < blockLength) {
             return -StructureCheck.TRUNCATED;
@@ -75,7 +66,7 @@ public final class BlockLayout {
         return position;
     }
 
-    /** Whether nothing was appended between an older layout of the same block and this one. */
+    /** Whether this layout adds nothing to an older version of the same block. */
     boolean isSameAs(final BlockLayout older) {
         boolean isSame =
                 older != null
@@ -88,7 +79,7 @@ public final class BlockLayout {
         return isSame;
     }
 
-    /** A fixed field: bytes from the start of its block, and its length in bytes. */
+    /** A fixed field, with its offset in the block and its length, both in bytes. */
     public record Field(int offset, int length) {}
 
     /** An unsigned number inside a composite. */
@@ -109,7 +100,7 @@ public final class BlockLayout {
         }
     }
 
-    /** A repeating group: dimensions, then entries. */
+    /** An SBE repeating group: a dimensions header followed by the entries. */
     public record Group(
             String name,
             int headerLength,
@@ -137,7 +128,7 @@ public final class BlockLayout {
         }
     }
 
-    /** Variable data: a length, then as many bytes. */
+    /** An SBE variable-length field: a length followed by that many bytes. */
     public record VarData(String name, int headerLength, Number length, long maxLength) {
         int walk(final DirectBuffer buffer, final int start, final int limit) {
             if (limit - start < headerLength) {

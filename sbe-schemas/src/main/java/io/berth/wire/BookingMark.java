@@ -1,8 +1,8 @@
 package io.berth.wire;
 
 /**
- * What {@code payloadLength} of Placed and Run says where the placement is a booking: its top bit,
- * and in the other bits the most milliseconds that the booking lasts.
+ * Encodes a booking in the {@code payloadLength} field of Placed and Run: the top bit is set, and
+ * the other bits hold the booking's maximum duration in milliseconds.
  */
 public final class BookingMark {
     private static final long MARK = 1L << 31;
@@ -10,24 +10,17 @@ public final class BookingMark {
 
     private BookingMark() {}
 
-    /**
-     * @param durationNs the most that the booking lasts, in nanoseconds.
-     * @return the field as an unsigned number, which the certificate binds.
-     */
+    /** Returns the unsigned field value for a maximum duration. The placement's MAC covers it. */
     public static long of(final long durationNs) {
         return MARK | durationNs / NS_OF_MS;
     }
 
-    /**
-     * @param payloadLength the field as an unsigned number.
-     */
+    /** Whether the unsigned field value marks a booking. */
     public static boolean isBooking(final long payloadLength) {
         return (payloadLength & MARK) != 0;
     }
 
-    /**
-     * @return the most that the booking lasts, in nanoseconds.
-     */
+    /** Returns the booking's maximum duration. */
     public static long durationNs(final long payloadLength) {
         return (payloadLength & MARK - 1) * NS_OF_MS;
     }

@@ -4,16 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * What travels with a call beside its payload, from caller to sandbox. A worker of schema version 1
- * runs the call without them. An empty text means none. Texts are the caller's and may hold any
- * character.
+ * The metadata that a call carries to the sandbox with its payload. Workers of schema version 1 run
+ * the call without it. Texts come from the caller, may hold any character, and are empty if absent.
  *
- * @param requestId by which the function and its log know the call; at most 128 bytes of UTF-8.
- * @param invokedArn as the caller named the function; at most 512 bytes.
+ * @param requestId the call's id in the function and its logs; at most 128 bytes of UTF-8.
+ * @param invokedArn the function's ARN as the caller gave it; at most 512 bytes.
  * @param traceId at most 1,024 bytes.
  * @param clientContext at most 4,096 bytes.
- * @param wantsLogTail the result is to bring the end of what the run printed.
- * @param identity of a request that its maker may send more than once.
+ * @param wantsLogTail whether the result should include the end of the run's log output.
+ * @param identity identifies a request that its sender may retry.
  */
 public record CallAttributes(
         String requestId,
@@ -22,19 +21,19 @@ public record CallAttributes(
         String clientContext,
         boolean wantsLogTail,
         Attempt identity) {
-    /** Of a call that has none. */
+    /** The attributes of a call that has none. */
     public static final CallAttributes NONE =
             new CallAttributes("", "", "", "", false, Attempt.NONE);
 
     /**
-     * An attempt at a request that is to run once.
+     * One attempt of a request that must run only once, even if it is retried.
      *
-     * @param request by {@code Look.requestOf}.
-     * @param roster the newest that the caller knew when the attempt reached it.
-     * @param number from 1.
+     * @param request the request's id, from {@code Look.requestOf}.
+     * @param roster the newest roster that the caller knew when the attempt arrived.
+     * @param number the attempt's number, counted from 1.
      */
     public record Attempt(long request, long roster, int number) {
-        /** The request has no identity. */
+        /** The value for a request whose retries are not deduplicated. */
         public static final Attempt NONE = new Attempt(0, 0, 0);
     }
 
@@ -49,32 +48,26 @@ public record CallAttributes(
         Objects.requireNonNull(identity, "identity");
     }
 
-    /** The same with this request id. */
     public CallAttributes withRequestId(final String id) {
         return new CallAttributes(id, invokedArn, traceId, clientContext, wantsLogTail, identity);
     }
 
-    /** The same with this ARN. */
     public CallAttributes withInvokedArn(final String arn) {
         return new CallAttributes(requestId, arn, traceId, clientContext, wantsLogTail, identity);
     }
 
-    /** The same with this trace id. */
     public CallAttributes withTraceId(final String id) {
         return new CallAttributes(requestId, invokedArn, id, clientContext, wantsLogTail, identity);
     }
 
-    /** The same with this client context. */
     public CallAttributes withClientContext(final String context) {
         return new CallAttributes(requestId, invokedArn, traceId, context, wantsLogTail, identity);
     }
 
-    /** The same, asking for the end of the log or not. */
     public CallAttributes withLogTail(final boolean wanted) {
         return new CallAttributes(requestId, invokedArn, traceId, clientContext, wanted, identity);
     }
 
-    /** The same with this identity. */
     public CallAttributes withIdentity(final Attempt attempt) {
         return new CallAttributes(
                 requestId, invokedArn, traceId, clientContext, wantsLogTail, attempt);

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Random texts that count once, so that an overheard request is of no use. Any thread. */
+/** Issues single-use random challenges, which prevent replay of requests. Thread-safe. */
 public final class Challenges {
     private static final int BYTES = 32;
     private static final int MAX_OPEN = 4_096;
@@ -14,10 +14,10 @@ public final class Challenges {
 
     private final SecureRandom random = new SecureRandom();
 
-    /** Deadlines by challenge, the oldest first. */
+    /** The expiry time of each unused challenge, oldest first. */
     private final Map<String, Long> open = new LinkedHashMap<>();
 
-    /** A new one, of 64 hex digits. */
+    /** Returns a new challenge of 64 hex digits. */
     public synchronized String issue() {
         if (open.size() == MAX_OPEN) {
             open.remove(open.keySet().iterator().next());
@@ -29,7 +29,7 @@ public final class Challenges {
         return challenge;
     }
 
-    /** Whether it was issued a moment ago, and is used for the first time. */
+    /** Consumes a challenge. Returns whether it was issued here, and is unused and unexpired. */
     public synchronized boolean redeem(final String challenge) {
         final Long deadlineNs = open.remove(challenge);
         return deadlineNs != null && System.nanoTime() - deadlineNs < 0;

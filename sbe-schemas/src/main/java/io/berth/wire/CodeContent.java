@@ -9,9 +9,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The content of a jar as part of what a function's code is called: {@code
- * path.jar#com.example.Handler@0123456789abcdef}. So new content is other code, which makes a new
- * version. Code that is called without it is whatever the jar holds.
+ * Handles the jar digest at the end of a function's code reference: {@code
+ * path.jar#com.example.Handler@0123456789abcdef}. A changed jar thus gives a different reference,
+ * and so a new revision. A reference without a digest accepts any content.
  */
 public final class CodeContent {
     private static final int DIGEST_BYTES = 8;
@@ -19,11 +19,7 @@ public final class CodeContent {
 
     private CodeContent() {}
 
-    /**
-     * The content of a jar.
-     *
-     * @return the first bytes of its SHA-256 digest in hexadecimal
-     */
+    /** Returns the first bytes of the jar's SHA-256 digest, in hexadecimal. */
     public static String of(final Path jar) throws IOException {
         try (InputStream in = Files.newInputStream(jar)) {
             final MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
@@ -37,28 +33,24 @@ public final class CodeContent {
         }
     }
 
-    /** The code with this content. */
+    /** Appends a digest to a code reference. */
     public static String add(final String code, final String content) {
         return code + MARK + content;
     }
 
-    /**
-     * The content that a code is called with.
-     *
-     * @return empty where there is none
-     */
+    /** Returns the digest in a code reference, or an empty string if it has none. */
     public static String in(final String code) {
         final int mark = mark(code);
         return mark < 0 ? "" : code.substring(mark + 1);
     }
 
-    /** The code as it is called without its content. */
+    /** Returns the code reference without its digest. */
     public static String without(final String code) {
         final int mark = mark(code);
         return mark < 0 ? code : code.substring(0, mark);
     }
 
-    /** No name of a class has the mark in it; a path may. */
+    /** Returns the index of the '@' before the digest, or -1. An '@' in the path is ignored. */
     private static int mark(final String code) {
         final int mark = code.lastIndexOf(MARK);
         return mark > code.lastIndexOf('#') ? mark : -1;

@@ -5,41 +5,42 @@ package io.berth.wire;
  * millicores, and ratios in thousandths.
  */
 public final class CpuLoad {
-    /** One core, and a ratio of one. */
+    /** One core in millicores, and a ratio of 1 in thousandths. */
     public static final int ONE = 1_000;
 
-    /** The most that one call counts for. */
+    /** The maximum CPU that is attributed to one call. */
     public static final int MAX_SHARE = 16 * ONE;
 
-    /** The most cores that one worker counts for. */
+    /** The maximum CPU that is attributed to one worker. */
     public static final int MAX_CORES = 4_096 * ONE;
 
     /**
-     * The time for which a call holds its slot besides its run, while payload and result travel.
-     * Because of it, a very short function needs many sandboxes to keep one core busy.
+     * The time that a call holds its slot in addition to its run, while payload and result are in
+     * transit. Because of it, a very short function needs many sandboxes to keep one core busy.
      */
     public static final long HANDOVER_NS = 250_000;
 
-    /** The least that counts as available: even a crowded CPU gives a worker some time. */
+    /** The minimum available CPU that is assumed: even a saturated host gives a worker some. */
     public static final int MIN_AVAILABLE = ONE / 20;
 
     /** A slowdown up to this still counts as a free core, since measurements are noisy. */
     private static final int FREE_SLOWDOWN = 1_100;
 
-    /** Speeds are measured roughly, so a worker is slow only below four fifths of the mean. */
+    /** Speeds are imprecise, so a worker counts as slow only at 80 % of the mean or less. */
     private static final int SLOW_FROM = 1_250;
 
     private static final int MAX_SLOWDOWN = 1_000 * ONE;
 
-    /** In a shorter call, CPU time beyond the call's duration is the runtime's background work. */
+    /** Calls shorter than this count as at most one core; the excess is runtime background work. */
     private static final long PARALLEL_FROM_NS = 10_000_000L;
 
     private CpuLoad() {}
 
     /**
-     * @param cpuNs CPU time of a call, from 0 to a year.
-     * @param runNs duration of a call that never waits for a CPU, from 0 to a year.
-     * @return the millicores that one call needs while it holds its slot.
+     * Returns the millicores that one call needs while it holds its slot.
+     *
+     * @param cpuNs the call's CPU time, from 0 to a year.
+     * @param runNs the call's duration if it never waits for a CPU, from 0 to a year.
      */
     public static int share(final long cpuNs, final long runNs) {
         final long share = cpuNs / ((runNs + HANDOVER_NS) / ONE);
@@ -47,8 +48,9 @@ public final class CpuLoad {
     }
 
     /**
-     * @param demand what other calls and starts need on a worker.
-     * @return how much longer a computation takes there than on a core of its own.
+     * Returns a call's run time on a worker relative to a dedicated core, in thousandths.
+     *
+     * @param demand the CPU that other calls and sandbox starts need on that worker.
      */
     public static int slowdown(final long demand, final long available) {
         if (demand + ONE <= available) {
@@ -73,7 +75,7 @@ public final class CpuLoad {
         return idle >= Math.max(ONE / 8, available / 8);
     }
 
-    /** Whether a worker's cores are clearly slower than the mean. A speed of 0 is not known. */
+    /** Whether a worker's cores are clearly slower than the mean. A speed of 0 means unknown. */
     public static boolean isSlow(final int speed, final int meanSpeed) {
         return speed > 0 && meanSpeed * ONE >= speed * SLOW_FROM;
     }

@@ -8,18 +8,13 @@ public final class Crc32c {
     private final CRC32C crc = new CRC32C();
     private final byte[] scratch = new byte[4096];
 
-    /**
-     * @return the checksum of all the bytes.
-     */
     public long compute(final byte[] bytes) {
         crc.reset();
         crc.update(bytes, 0, bytes.length);
         return crc.getValue();
     }
 
-    /**
-     * @return the checksum as the unsigned 32-bit number that the schema carries.
-     */
+    /** Returns the checksum as the unsigned 32-bit number that the schema carries. */
     public long compute(final DirectBuffer buffer, final int offset, final int length) {
         crc.reset();
         int done = 0;

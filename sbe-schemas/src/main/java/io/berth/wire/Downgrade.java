@@ -4,9 +4,9 @@ import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Rewrites a message in place as an older version of its schema has it, by dropping the fields,
- * groups and variable data that were appended since. Encoders always write the newest form, and
- * released peers accept only their own. Single threaded; it allocates nothing.
+ * Converts a message in place to an older schema version by dropping the fields, groups and
+ * variable data that were appended since. Encoders always write the newest version, which older
+ * peers reject. Single-threaded and allocation-free.
  */
 public final class Downgrade {
     private static final int BLOCK_LENGTH_OFFSET = 0;
@@ -24,23 +24,23 @@ public final class Downgrade {
         this.structure = structure;
     }
 
-    /** The version in the header of the message at the start of the buffer. */
+    /** Returns the schema version in the header at the start of the buffer. */
     public static int versionOf(final MutableDirectBuffer message) {
         return uint16(message, VERSION_OFFSET);
     }
 
-    /** Names a version in the header of a message that has the same layout in that version. */
+    /** Sets the header's schema version. The message must have the same layout in that version. */
     public static void setVersion(final MutableDirectBuffer message, final int version) {
         message.putShort(VERSION_OFFSET, (short) version, ByteOrder.LITTLE_ENDIAN);
     }
 
     /**
-     * Makes a sound message readable for a peer. Its header then names the lowest version that has
-     * the resulting layout, exactly as the release of that version wrote it.
+     * Converts a well-formed message for an older peer. The header gets the lowest version with the
+     * resulting layout, exactly as the release of that version wrote it.
      *
-     * @param message begins with the header.
+     * @param message starts with the header.
      * @param version the newest version that the peer reads.
-     * @return the new length with the header, or 0 if that version has no such message.
+     * @return the new length including the header, or 0 if that version has no such message.
      */
     public int to(final int version, final MutableDirectBuffer message, final int length) {
         final int written = versionOf(message);

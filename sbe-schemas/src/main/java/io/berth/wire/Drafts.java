@@ -7,15 +7,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Makes records of many values by name, and tells their values by name. A draft is an object with a
- * public field for each component of the record, of the same name and type.
+ * Builds records with many components from drafts, by reflection. A draft is a mutable object with
+ * a public field of the same name and type for each record component.
  */
 public final class Drafts {
     private Drafts() {}
 
-    /**
-     * @return a record with the values of the draft.
-     */
+    /** Returns a record with the values of the draft. */
     public static <R extends Record> R record(final Class<R> type, final Object draft) {
         final RecordComponent[] components = type.getRecordComponents();
         final Object[] values = new Object[components.length];
@@ -29,7 +27,7 @@ public final class Drafts {
         return record(type, values);
     }
 
-    /** A record with these values, in their order. */
+    /** Returns a record with these values, given in component order. */
     static <R extends Record> R record(final Class<R> type, final Object[] values) {
         final Class<?>[] types =
                 Stream.of(type.getRecordComponents())
@@ -42,25 +40,21 @@ public final class Drafts {
         }
     }
 
-    /** What the called method itself has thrown, where it has. */
+    /** Returns the RuntimeException that the invoked method threw, or else wraps the problem. */
     static RuntimeException unchecked(final ReflectiveOperationException problem) {
         return problem.getCause() instanceof RuntimeException refusal
                 ? refusal
                 : new IllegalStateException(problem);
     }
 
-    /**
-     * @return a record with the values of the draft, some of which this sets.
-     */
+    /** Applies {@code values} to the draft and returns a record built from it. */
     public static <R extends Record, D> R filled(
             final Class<R> type, final D draft, final Consumer<D> values) {
         values.accept(draft);
         return record(type, draft);
     }
 
-    /**
-     * @return the values of a record under their names, in their order.
-     */
+    /** Returns a record's values by component name, in component order. */
     public static Map<String, Object> values(final Record record) {
         final Map<String, Object> values = new LinkedHashMap<>();
         try {
@@ -73,10 +67,7 @@ public final class Drafts {
         return values;
     }
 
-    /**
-     * @param draft takes the values of the original before it is changed.
-     * @return a record with the values of the draft after the change.
-     */
+    /** Copies the original into the draft, applies the change, and returns a new record. */
     @SuppressWarnings("unchecked")
     public static <R extends Record, D> R changed(
             final R original, final D draft, final Consumer<D> change) {

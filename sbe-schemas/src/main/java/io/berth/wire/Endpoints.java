@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Endpoints at which workers take payloads: an IP literal and a port. The one of a worker seldom
- * changes, so its text is made and checked once. Single threaded.
+ * Decodes the payload endpoints of workers: an IP literal and a port. A worker's endpoint seldom
+ * changes, so it is validated once and cached. Single-threaded.
  */
 public final class Endpoints {
     private static final int MOST = 16_384;
@@ -15,9 +15,7 @@ public final class Endpoints {
     private final byte[] bytes = new byte[MAX_BYTES];
     private final Long2ObjectHashMap<String> byWorker = new Long2ObjectHashMap<>();
 
-    /**
-     * @return the endpoint in the message, null: it can't be one.
-     */
+    /** Returns the endpoint in the message, or null if it is invalid. */
     public String of(final PlacedDecoder message) {
         final int length = message.getEndpoint(bytes, 0, MAX_BYTES);
         final String known = byWorker.get(message.workerId());
@@ -47,10 +45,7 @@ public final class Endpoints {
         return true;
     }
 
-    /**
-     * @return whether it is {@code ip:port} with a literal address, and a port that leaves room for
-     *     the next one.
-     */
+    /** Whether the text is {@code ip:port} with an IP literal, and port + 1 is also valid. */
     public static boolean isEndpoint(final String endpoint) {
         final int colon = endpoint.lastIndexOf(':');
         if (colon < 1 || colon + 1 == endpoint.length() || endpoint.length() - colon > 6) {
@@ -67,10 +62,7 @@ public final class Endpoints {
         return port > 0 && port < 65_535 && isAddress(endpoint, colon);
     }
 
-    /**
-     * What is none must not get as far as a resolver: {@code 999.1.1.1} would be asked for as the
-     * name of a host.
-     */
+    /** Rejects invalid literals such as {@code 999.1.1.1}, which would trigger a DNS lookup. */
     private static boolean isAddress(final String endpoint, final int end) {
         return '[' == endpoint.charAt(0)
                 ? ']' == endpoint.charAt(end - 1) && isBracketed(endpoint, end - 1)
@@ -100,9 +92,7 @@ public final class Endpoints {
         return octets == 4 && digits > 0;
     }
 
-    /**
-     * Groups of at most four digits with two colons at least; the driver refuses other mistakes.
-     */
+    /** Checks the rough form of an IPv6 literal. The media driver rejects other mistakes. */
     private static boolean isBracketed(final String endpoint, final int end) {
         int colons = 0;
         int digits = 0;

@@ -1,8 +1,8 @@
 package io.berth.wire;
 
 /**
- * The top bit of {@code position} of Waiting: the request waits for a limit or for room on workers,
- * so more requests start no more sandboxes. Set only for an Invoke with {@code mayBook}.
+ * The top bit of {@code position} in a Waiting message: the request is blocked by a limit or by
+ * worker capacity, so more requests would not help. Set only for an Invoke with {@code mayBook}.
  */
 public final class FullMark {
     public static final int BIT = 1 << 31;

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * A public key that a cell knows, and what its holder may do.
+ * A public key that a cluster knows, with its holder's permissions.
  *
- * @param name of the holder; that of a worker is its {@code berth.worker.name}.
- * @param tenants of a caller or an owner, sorted; others have none.
+ * @param name the holder's name; for a worker, its {@code berth.worker.name}.
+ * @param tenants the sorted tenants of a caller or an owner; empty for other roles.
  */
 public record Grant(
         String name, PublicKey key, KeyRole role, List<String> tenants, KeyState state) {
     private static final int MAX_TENANT_BYTES = 512;
 
     /**
-     * @throws IllegalArgumentException with one line that says what would be right.
+     * @throws IllegalArgumentException with a one-line reason if a field is invalid.
      */
     public Grant {
         checkName(name);
@@ -39,13 +39,13 @@ public record Grant(
         }
     }
 
-    /** Of a current key. */
+    /** Returns a grant in the state CURRENT. */
     public static Grant of(
             final String name, final PublicKey key, final KeyRole role, final String... tenants) {
         return new Grant(name, key, role, List.of(tenants), KeyState.CURRENT);
     }
 
-    /** From the fields of a message, in their order. */
+    /** Creates a grant from the fields of a message, given in message order. */
     public static Grant read(
             final KeyRole role,
             final KeyState state,
@@ -56,7 +56,7 @@ public record Grant(
     }
 
     /**
-     * @throws IllegalArgumentException where no key can have this name.
+     * @throws IllegalArgumentException if this is not a valid name for a key.
      */
     public static void checkName(final String name) {
         if (!NameText.isPossible(name)
@@ -67,7 +67,7 @@ public record Grant(
         }
     }
 
-    /** As messages have them. */
+    /** Returns the tenants separated by newlines, as messages carry them. */
     public String tenantLines() {
         return String.join("\n", tenants);
     }
@@ -80,7 +80,7 @@ public record Grant(
         return role == KeyRole.OPERATOR || role == KeyRole.NODE;
     }
 
-    /** The same holder and rights. */
+    /** Returns a copy with a different key and state. */
     public Grant with(final PublicKey newKey, final KeyState newState) {
         return new Grant(name, newKey, role, tenants, newState);
     }

@@ -29,17 +29,17 @@ import java.util.List;
 import javax.crypto.KeyAgreement;
 
 /**
- * A key pair: it signs with Ed25519 and agrees on keys with X25519. Immutable. What goes wrong with
- * its file is an {@link IllegalArgumentException} of one line that never shows the private key.
+ * An immutable key pair for Ed25519 signatures and X25519 key agreement. A problem with its file
+ * throws a one-line {@link IllegalArgumentException} that never shows the private key.
  */
 public final class Identity {
-    /** In bytes. */
+    /** The length of a signature in bytes. */
     public static final int SIGNATURE_LENGTH = 64;
 
     private static final int SEED_LENGTH = 32;
     private static final int MAX_FILE_LENGTH = 1 << 20;
 
-    /** Keeps the ids of agreed keys apart from those of key files, which count from 1. */
+    /** The bit that separates the ids of agreed keys from ids in key files, which count from 1. */
     private static final long AGREED = 1L << 31;
 
     private final byte[] seed;
@@ -52,7 +52,6 @@ public final class Identity {
                 PublicKey.of(Arrays.copyOfRange(endingInPublicKey, end - PublicKey.LENGTH, end));
     }
 
-    /** A new random pair. */
     public static Identity generate() {
         try {
             final KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
@@ -64,7 +63,6 @@ public final class Identity {
         }
     }
 
-    /** The pair in a file. */
     public static Identity load(final Path file) {
         try {
             final List<String> words = new ArrayList<>();
@@ -90,7 +88,7 @@ public final class Identity {
         }
     }
 
-    /** The pair in a file; where there is no file, a new one that only its owner may read. */
+    /** Loads a key pair. If the file is missing, first creates it, readable only by its owner. */
     public static Identity loadOrMake(final Path file) {
         if (!Files.exists(file)) {
             try {
@@ -112,7 +110,7 @@ public final class Identity {
                         .put(seed)
                         .put(publicKey.bytes())
                         .array();
-        // A temporary file is its owner's alone, and nobody finds half of a key.
+        // A temporary file is private to its owner, and hides the key until it is complete.
         final Path written = Files.createTempFile(directory, "key", ".new");
         try {
             Files.write(
@@ -151,9 +149,9 @@ public final class Identity {
     }
 
     /**
-     * Takes milliseconds, and 0.1 s the first time in a process.
+     * Signs a challenge, which takes milliseconds, and 0.1 s the first time in a process.
      *
-     * @param purpose a word; the signature is worth nothing for another.
+     * @param purpose a word that is signed too, so that the signature is invalid for other uses.
      */
     public byte[] sign(final String purpose, final byte[] challenge) {
         try {
@@ -171,10 +169,10 @@ public final class Identity {
     }
 
     /**
-     * The key that certifies placements between a node and a worker (rule 39). Each comes to the
-     * same from its own pair and the other's public key.
+     * Derives the key that authenticates placements between a node and a worker (rule 39). Both
+     * derive the same key from their own pair and the other's public key.
      *
-     * @throws IllegalArgumentException where no pair has that public key.
+     * @throws IllegalArgumentException if the public key is invalid.
      */
     public KeyFile.Entry agree(final PublicKey other, final String workerName) {
         final byte[] own = publicKey.bytes();
@@ -182,7 +180,7 @@ public final class Identity {
         final boolean isFirst = Arrays.compareUnsigned(own, theirs) < 0;
         final byte[] both = sha256(isFirst ? own : theirs, isFirst ? theirs : own);
         try {
-            // The scalar with which Ed25519 signs (RFC 8032).
+            // Derive the private scalar with which Ed25519 signs (RFC 8032).
             final byte[] scalar =
                     Arrays.copyOf(MessageDigest.getInstance("SHA-512").digest(seed), SEED_LENGTH);
             final KeyFactory keys = KeyFactory.getInstance("X25519");
@@ -198,7 +196,7 @@ public final class Identity {
                     AGREED | Integer.toUnsignedLong(ByteBuffer.wrap(both).getInt()),
                     sha256(label("placement"), agreement.generateSecret(), both));
         } catch (final GeneralSecurityException | ArithmeticException ex) {
-            throw new IllegalArgumentException("no key can be agreed with " + other, ex);
+            throw new IllegalArgumentException("key agreement failed with " + other, ex);
         }
     }
 

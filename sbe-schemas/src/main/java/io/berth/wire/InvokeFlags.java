@@ -2,7 +2,7 @@ package io.berth.wire;
 
 import io.berth.schemas.protocol.InvokeFlagsEncoder;
 
-/** The flags of an Invoke as bits of one number, as the schema has them. */
+/** The bit masks of an Invoke message's flags, as the schema defines them. */
 public final class InvokeFlags {
     public static final int MAY_WAIT = InvokeFlagsEncoder.mayWait((short) 0, true);
     public static final int SAFE_TO_REPEAT = InvokeFlagsEncoder.safeToRepeat((short) 0, true);
@@ -16,9 +16,7 @@ public final class InvokeFlags {
 
     private InvokeFlags() {}
 
-    /**
-     * @return the flags that a cell of this feature level knows; it refuses all others.
-     */
+    /** Returns the flags that a cluster at this feature level accepts; it rejects all others. */
     public static int known(final int featureLevel) {
         if (featureLevel < 2) {
             return FIRST_FLAGS;

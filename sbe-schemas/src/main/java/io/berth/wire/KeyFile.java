@@ -22,16 +22,15 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Keys that certify placements, pre-shared per worker name (rule 39). Text, one key a line: {@code
- * <worker name> <key id> <64 hex digits>}; {@code #} starts a comment. Nodes hold the keys of all
- * workers, a worker its own. While a key is being replaced a worker has two: a balancer certifies
- * with the newest, that is the one with the highest id.
+ * The pre-shared keys that authenticate placements, by worker name (rule 39). The file has one key
+ * per line: {@code <worker name> <key id> <64 hex digits>}; {@code #} starts a comment. Nodes hold
+ * the keys of all workers, and a worker only its own. During rotation a worker has two keys, and
+ * the leader uses the one with the highest id.
  *
- * <p>Safe from any thread; {@link #refresh} alone changes which keys it has. Error messages name
- * file and line, never a key.
+ * <p>Thread-safe; only {@link #refresh} changes the keys. Error messages never show a key.
  */
 public final class KeyFile {
-    /** Highest key id, as it travels in 32 bits. */
+    /** The highest key id, because messages carry it in 32 bits. */
     public static final long MAX_KEY_ID = 0xFFFF_FFFFL;
 
     /** Longest worker name in UTF-8 bytes. */
@@ -42,7 +41,7 @@ public final class KeyFile {
     private final Path path;
     private volatile Map<String, WorkerKeys> keysByWorker;
 
-    /** What the file looked like when it was read, and when it was last looked at. */
+    /** The file's time, size and identity when it was last read, and when it was last checked. */
     private String readStamp;
 
     private String seenStamp;
@@ -55,7 +54,7 @@ public final class KeyFile {
         this.keysByWorker = keysByWorker;
     }
 
-    /** The keys of these entries, without a file. */
+    /** Returns an in-memory instance with these entries. */
     public static KeyFile of(final List<Entry> entries) {
         final Map<String, WorkerKeys> keys = new HashMap<>();
         for (final Entry entry : entries) {
@@ -65,10 +64,7 @@ public final class KeyFile {
     }
 
     /**
-     * Reads a key file.
-     *
-     * @throws IllegalArgumentException with one clear line when it can't be read or is not a key
-     *     file
+     * @throws IllegalArgumentException with one line if the file is unreadable or malformed.
      */
     public static KeyFile load(final Path path) {
         final String stamp = stamp(path);
@@ -76,11 +72,11 @@ public final class KeyFile {
     }
 
     /**
-     * Reads the file again once it has changed and has stood still since the call before.
+     * Reloads the file if it has changed and has been stable since the previous call.
      *
-     * @return whether it was read again
-     * @throws IllegalArgumentException once for each change after which it can't be read; the keys
-     *     of before stay
+     * @return whether it was reloaded.
+     * @throws IllegalArgumentException once per change that makes the file unreadable; the previous
+     *     keys stay in use.
      */
     public synchronized boolean refresh() {
         if (path == null) {
@@ -89,7 +85,7 @@ public final class KeyFile {
         final String stamp = stamp(path);
         if (!stamp.equals(seenStamp)) {
             seenStamp = stamp;
-            return false; // it may still be written
+            return false; // the file may still be being written
         }
         if (stamp.equals(readStamp)) {
             return false;
@@ -133,9 +129,9 @@ public final class KeyFile {
     }
 
     /**
-     * Writes a key file that only its owner may read, replacing one that is there.
+     * Creates or replaces a key file that only its owner may read.
      *
-     * @throws IllegalArgumentException with one clear line when it can't be written
+     * @throws IllegalArgumentException with a one-line reason if it cannot be written.
      */
     public static void write(final Path path, final List<Entry> entries) {
         try {
@@ -147,11 +143,10 @@ public final class KeyFile {
     }
 
     /**
-     * Adds keys to a file, whose owner, rights and other lines stay; makes it as {@link #write}
-     * does where there is none.
+     * Adds keys to a file, keeping its owner, permissions and other lines. A missing file is
+     * created as by {@link #write}.
      *
-     * @throws IllegalArgumentException with one clear line when it is no key file or can't be
-     *     written
+     * @throws IllegalArgumentException with one line if the file is malformed or unwritable.
      */
     public static void add(final Path path, final List<Entry> entries) {
         final List<String> lines = new ArrayList<>();
@@ -188,38 +183,26 @@ public final class KeyFile {
         return new IllegalArgumentException("key file " + path + " can't be written: " + ex, ex);
     }
 
-    /**
-     * A key.
-     *
-     * @return the key itself, not a copy: not to be changed; null where there is none
-     */
+    /** Returns the key, or null if there is none. The array is shared and must not be modified. */
     public byte[] key(final String workerName, final long keyId) {
         final WorkerKeys keys = keysByWorker.get(workerName);
         final Entry entry = keys == null ? null : keys.byId.get(keyId);
         return entry == null ? null : entry.key;
     }
 
-    /**
-     * The key to certify with.
-     *
-     * @return the key with the highest id of the worker, null where it has none
-     */
+    /** Returns the worker's key with the highest id, used for new placements, or null. */
     public Entry newest(final String workerName) {
         final WorkerKeys keys = keysByWorker.get(workerName);
         return keys == null ? null : keys.newest;
     }
 
-    /** The id of that key, 0 where the worker has none. */
+    /** Returns the worker's highest key id, or 0 if it has no key. */
     public long newestKeyId(final String workerName) {
         final Entry newest = newest(workerName);
         return newest == null ? 0 : newest.keyId;
     }
 
-    /**
-     * The newest keys of a worker.
-     *
-     * @return at most so many, the newest first
-     */
+    /** Returns at most {@code most} of the worker's keys, newest first. */
     public List<Entry> newest(final String workerName, final int most) {
         final WorkerKeys keys = keysByWorker.get(workerName);
         return keys == null
@@ -230,7 +213,7 @@ public final class KeyFile {
                         .toList();
     }
 
-    /** How many workers have a key. */
+    /** Returns the number of workers that have a key. */
     public int workers() {
         return keysByWorker.size();
     }
@@ -271,7 +254,6 @@ public final class KeyFile {
     public record Entry(String workerName, long keyId, byte[] key) {
         private static final SecureRandom RANDOM = new SecureRandom();
 
-        /** Validates name, id and length of the key. */
         public Entry {
             final int nameLength = workerName.getBytes(StandardCharsets.UTF_8).length;
             if (nameLength < 1 || nameLength > MAX_NAME_LENGTH) {
@@ -291,7 +273,6 @@ public final class KeyFile {
             }
         }
 
-        /** A new random key. */
         public static Entry random(final String workerName, final long keyId) {
             final byte[] key = new byte[PlacementMac.KEY_LENGTH];
             RANDOM.nextBytes(key);
@@ -330,7 +311,7 @@ public final class KeyFile {
             throw new IllegalArgumentException("key must be 64 hex digits: has " + word.length());
         }
 
-        /** Names worker and key id; never shows the key. */
+        /** Shows the worker name and key id, but never the key. */
         @Override
         public String toString() {
             return "Entry[workerName=" + workerName + ", keyId=" + keyId + "]";

@@ -8,7 +8,7 @@ import io.berth.schemas.protocol.KeyState;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
-/** What an operator wants changed in an {@link AccessList}: the fields of a ChangeKeys. */
+/** An operator's change to an {@link AccessList}: the fields of a ChangeKeys message. */
 public record KeyOrder(KeyChange change, KeyRole role, String name, String key, String tenants) {
     /** See {@link AccessList#add}. */
     public static KeyOrder add(final Grant grant) {
@@ -47,13 +47,13 @@ public record KeyOrder(KeyChange change, KeyRole role, String name, String key, 
                 "");
     }
 
-    /** Of a message whose structure is sound. */
+    /** Decodes a message whose structure has been checked. */
     public static KeyOrder read(final ChangeKeysDecoder message) {
         return new KeyOrder(
                 message.change(), message.role(), message.name(), message.key(), message.tenants());
     }
 
-    /** Writes the message at the start of a buffer. @return its length with the header. */
+    /** Encodes the message at the start of the buffer, and returns its length with the header. */
     public int write(final MutableDirectBuffer buffer) {
         return new ChangeKeysEncoder()
                 .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
@@ -67,7 +67,7 @@ public record KeyOrder(KeyChange change, KeyRole role, String name, String key, 
     }
 
     /**
-     * @throws IllegalArgumentException with one line where it is refused.
+     * @throws IllegalArgumentException with a one-line reason if the change is rejected.
      */
     public AccessList applyTo(final AccessList list) {
         return switch (change) {

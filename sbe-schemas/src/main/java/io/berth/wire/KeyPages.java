@@ -13,19 +13,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** An {@link AccessList} as KeyPage messages: for operators, in snapshots, and in a node's file. */
+/** Encodes an {@link AccessList} as KeyPage messages, for operators, snapshots and node files. */
 public final class KeyPages {
     /** The cursor after the last page. */
     public static final long NO_MORE = 0xFFFF_FFFFL;
 
-    /** What 1 KiB has left for keys. */
+    /** The space for keys in a page of 1 KiB. */
     private static final int PAGE_BYTES = 960;
 
     private static final int FIXED_BYTES = 8;
 
     private KeyPages() {}
 
-    /** Writes a page at the start of a buffer; what does not come from the list is 0. */
+    /** Encodes a page at the start of the buffer. Fields that do not come from the list are 0. */
     public static KeyPageEncoder write(
             final AccessList list, final long cursor, final MutableDirectBuffer buffer) {
         final List<Grant> grants = list.grants();
@@ -62,7 +62,7 @@ public final class KeyPages {
                         .length;
     }
 
-    /** All pages of a list, one at least. */
+    /** Returns all pages of a list; there is always at least one. */
     public static List<byte[]> of(final AccessList list) {
         final List<byte[]> pages = new ArrayList<>();
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -73,15 +73,14 @@ public final class KeyPages {
         return pages;
     }
 
-    /** Of the page that begins there. */
     public static KeyPageDecoder decoder(final DirectBuffer buffer, final int offset) {
         return new KeyPageDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
     }
 
     /**
-     * The list of the pages before, with one more page.
+     * Returns the list {@code before} extended by the keys of the page.
      *
-     * @throws IllegalArgumentException where it holds what is no key.
+     * @throws IllegalArgumentException if the page contains an invalid key.
      */
     public static AccessList append(final AccessList before, final KeyPageDecoder page) {
         final List<Grant> grants = new ArrayList<>(before.grants());

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Keys as one word: a prefix that says which kind it is, then bytes and checksum in Base64. */
+/** Formats a key as one word: a prefix for its kind, then its bytes and checksum in Base64. */
 final class KeyText {
     static final String PUBLIC = "berth-public-";
     static final String PRIVATE = "berth-private-";
@@ -17,7 +17,7 @@ final class KeyText {
         return prefix + Base64.getUrlEncoder().withoutPadding().encodeToString(checked.array());
     }
 
-    /** Without the quotes and blanks that come with pasting. */
+    /** Strips the quotes and white space that pasting may add around a key. */
     static String bare(final String text) {
         int from = 0;
         int to = text.length();
@@ -34,9 +34,7 @@ final class KeyText {
         return c <= ' ' || Character.isSpaceChar(c) || "\"'`“”‘’\uFEFF\u200B".indexOf(c) >= 0;
     }
 
-    /**
-     * @param word begins with the prefix.
-     */
+    /** Decodes a key and verifies its checksum. {@code word} must start with the prefix. */
     static byte[] parse(final String prefix, final String word, final int length) {
         try {
             final byte[] key =
@@ -46,7 +44,7 @@ final class KeyText {
                 return key;
             }
         } catch (final IllegalArgumentException ignored) {
-            // The decoder's message would quote from the key.
+            // Drop the decoder's message, which would reveal part of the key.
         }
         throw new IllegalArgumentException(
                 "the key is truncated or mistyped: copy the whole key again");

@@ -3,7 +3,7 @@ package io.berth.wire;
 import io.berth.config.BackgroundThread;
 import java.util.function.Consumer;
 
-/** Has a process read its key file again where that has changed. On a thread of its own. */
+/** A background thread that reloads a key file when it changes. */
 public final class KeyWatch implements AutoCloseable {
     private static final long INTERVAL_MS = 1_000;
 
@@ -16,9 +16,7 @@ public final class KeyWatch implements AutoCloseable {
         this.log = log;
     }
 
-    /**
-     * @param log takes a line when other keys count, and when the file can't be used.
-     */
+    /** Starts watching. {@code log} gets a line for each reload, and if the file is unusable. */
     public static KeyWatch start(final KeyFile keys, final Consumer<String> log) {
         final KeyWatch watch = new KeyWatch(keys, log);
         watch.thread.start();

@@ -2,15 +2,14 @@ package io.berth.wire;
 
 import java.util.regex.Pattern;
 
-/** Labels of workers and functions as text: separated by commas, empty for none. */
+/** Validates the comma-separated labels of a worker or function. An empty text means none. */
 public final class LabelText {
-    /** Most labels in a text. */
     public static final int MAX_LABELS = 16;
 
-    /** Most bytes of a text, its commas counted. */
+    /** The maximum length of a label list, including its commas. */
     public static final int MAX_BYTES = 400;
 
-    /** What a text must be, in words. */
+    /** The description of a valid label list, for error messages. */
     public static final String RULE =
             "at most 16 labels of 1 to 32 characters a-z 0-9 . _ = / -, separated by commas,"
                     + " together at most 400";
@@ -19,9 +18,6 @@ public final class LabelText {
 
     private LabelText() {}
 
-    /**
-     * @return whether it is such a text.
-     */
     public static boolean isValid(final String text) {
         if (text.isEmpty()) {
             return true;

@@ -6,25 +6,25 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** How a node shows a worker's control service that it has the key that certifies placements. */
+/** A node's proof to a worker's control service that it holds the worker's placement key. */
 public final class NodeProof {
-    /** The service is so far above the payload port, whose own number usually serves metrics. */
+    /** The control port's offset from the payload port, whose own number usually serves metrics. */
     public static final int PORT_OFFSET = 1;
 
-    /** Header of the answer to a GET, and of the POST that follows. */
+    /** The HTTP header with the challenge, in the response to a GET and in the following POST. */
     public static final String CHALLENGE = "Berth-Challenge";
 
     public static final String KEY_ID = "Berth-Key-Id";
     public static final String PROOF = "Berth-Proof";
 
-    /** Header of a refusal: why, URL-encoded. */
+    /** The HTTP header with the URL-encoded reason for a rejection. */
     public static final String REASON = "Berth-Reason";
 
     private static final String HMAC = "HmacSHA256";
 
     private NodeProof() {}
 
-    /** Made with a derived key, so that no proof is the certificate of a placement. */
+    /** Computes the proof with a derived key, so that it can never be a valid placement MAC. */
     public static String of(
             final byte[] key, final String challenge, final String path, final byte[] body) {
         try {

@@ -1,34 +1,34 @@
 package io.berth.wire;
 
-/** Sizes of payloads and results in bytes, and times of their transfers (rule 42). */
+/** Size limits of payloads and results in bytes, and timeouts of their transfers (rule 42). */
 public final class PayloadLimits {
-    /** What travels in one message; all that peers of schema version 1 can take. */
+    /** The maximum size in a single message, and the overall limit for schema version 1 peers. */
     public static final int INLINE = 65_536;
 
-    /** A payload, or a result that comes whole: the 6 MB of AWS Lambda. */
+    /** The maximum size of a payload or of a result that is not streamed: AWS Lambda's 6 MB. */
     public static final int WHOLE = 6_291_556;
 
-    /** A result that its caller reads as a stream. */
+    /** The maximum size of a streamed result. */
     public static final int STREAMED = 200 << 20;
 
-    /** One message of a transfer. */
+    /** The maximum size of one chunk of a transfer. */
     public static final int CHUNK = 16 << 10;
 
-    /** A sender is so far ahead of its receiver at most. */
+    /** The flow control window: how far a sender may be ahead of its receiver. */
     public static final int WINDOW = 256 << 10;
 
-    /** What a worker, or a client, puts together at a time. Further transfers wait. */
+    /** The total size that a worker or client reassembles at a time. Further transfers wait. */
     public static final int REASSEMBLY = 64 << 20;
 
-    /** A placement expires when no byte of its payload has come for so long. */
+    /** A placement expires if no byte of its payload arrives for this long. */
     public static final long STANDSTILL_NS = 2_000_000_000L;
 
-    /** It expires after this, however its payload trickles. */
+    /** A placement expires after this time even if its payload is still arriving. */
     public static final long LONGEST_TRANSFER_NS = 120_000_000_000L;
 
     private PayloadLimits() {}
 
-    /** The limit that somebody means by this size: 6 MiB stands for {@link #WHOLE}. */
+    /** Returns {@link #WHOLE} for a configured limit of 6 MiB, and any other size unchanged. */
     public static int meantBy(final int size) {
         return size == 6 << 20 ? WHOLE : size;
     }

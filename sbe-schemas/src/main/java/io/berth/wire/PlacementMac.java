@@ -7,24 +7,21 @@ import java.security.NoSuchAlgorithmException;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The certificate of a placement (rule 39): HMAC-SHA256, first 16 bytes, over 76 little-endian
- * bytes, see "MAC" in docs/protocol/worker.md. Balancers make it, workers verify it; the key is
- * never sent.
+ * The certificate of a placement (rule 39): the first 16 bytes of an HMAC-SHA256 over 76
+ * little-endian bytes; see "MAC" in docs/protocol/worker.md. Nodes compute it and workers verify
+ * it; the key is never sent. Allocation-free and not thread-safe.
  *
- * <p>HMAC (RFC 2104) is composed here over the digest of the JDK because {@code javax.crypto.Mac}
- * allocates a key object for every change of key and a digest for every call, and a balancer
- * changes the key with nearly every placement.
- *
- * <p>Allocates nothing per call. Not thread safe.
+ * <p>HMAC (RFC 2104) is implemented here on the JDK's digest because {@code javax.crypto.Mac}
+ * allocates on every call and every change of key, and nearly every placement changes the key.
  */
 public final class PlacementMac {
-    /** Bytes of a certificate. */
+    /** The length of a certificate in bytes. */
     public static final int MAC_LENGTH = 16;
 
-    /** Bytes of a key. */
+    /** The length of a key in bytes. */
     public static final int KEY_LENGTH = 32;
 
-    /** Bytes that are certified. */
+    /** The number of bytes that the MAC covers. */
     public static final int MESSAGE_LENGTH = 76;
 
     private static final int HASH_LENGTH = 32;
@@ -39,7 +36,6 @@ public final class PlacementMac {
     private final byte[] hash = new byte[HASH_LENGTH];
     private final byte[] expected = new byte[MAC_LENGTH];
 
-    /** Takes the digest from the JDK. */
     public PlacementMac() {
         try {
             sha256 = MessageDigest.getInstance("SHA-256");
@@ -49,15 +45,11 @@ public final class PlacementMac {
     }
 
     /**
-     * Makes the certificate of a placement.
+     * Computes the certificate of a placement. {@code cellEpoch}, {@code sandboxSlot} and {@code
+     * functionVersion} are unsigned 32-bit values.
      *
-     * @param key {@link #KEY_LENGTH} bytes
-     * @param cellEpoch unsigned 32 bits
-     * @param sandboxSlot unsigned 32 bits
-     * @param functionVersion unsigned 32 bits
-     * @param timeoutNs time limit of the function in nanoseconds
-     * @param payloadLength bytes
-     * @param mac16 receives {@link #MAC_LENGTH} bytes
+     * @param key {@link #KEY_LENGTH} bytes.
+     * @param mac16 receives {@link #MAC_LENGTH} bytes.
      */
     public void compute(
             final byte[] key,
@@ -88,13 +80,7 @@ public final class PlacementMac {
         System.arraycopy(hash, 0, mac16, 0, MAC_LENGTH);
     }
 
-    /**
-     * Whether the certificate is right; takes the same time wherever it differs. Arguments as for
-     * compute.
-     *
-     * @param mac16 {@link #MAC_LENGTH} bytes to compare with
-     * @return whether a holder of the key certified exactly these values
-     */
+    /** Whether {@code mac16} is the certificate of these values. Compares in constant time. */
     public boolean verify(
             final byte[] key,
             final long cellEpoch,
@@ -131,21 +117,17 @@ public final class PlacementMac {
     }
 
     /**
-     * Proves to a balancer that a worker has a key: the certificate of a placement that no worker
-     * takes, as no worker has the id 0.
+     * Computes a worker's proof to the leader that it holds a key. The proof is the certificate of
+     * a placement for worker id 0, which no worker accepts.
      *
-     * @param nonce new for each proof
-     * @param mac16 receives {@link #MAC_LENGTH} bytes
+     * @param nonce must be new for each proof.
+     * @param mac16 receives {@link #MAC_LENGTH} bytes.
      */
     public void prove(final byte[] key, final long nonce, final byte[] mac16) {
         compute(key, 0, 0, nonce, 0, 0, 0, 0, 0, 0, 0, 0, mac16);
     }
 
-    /**
-     * Whether the proof was made with this key.
-     *
-     * @return whether it is what {@link #prove} makes of key and nonce
-     */
+    /** Whether {@code mac16} is the result of {@link #prove} for this key and nonce. */
     public boolean isProof(final byte[] key, final long nonce, final byte[] mac16) {
         return verify(key, 0, 0, nonce, 0, 0, 0, 0, 0, 0, 0, 0, mac16);
     }

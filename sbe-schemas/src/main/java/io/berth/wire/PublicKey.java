@@ -11,10 +11,10 @@ import java.util.HexFormat;
 
 /** The public half of an {@link Identity}: an Ed25519 key. Immutable. */
 public final class PublicKey {
-    /** In bytes. */
+    /** The length of a key in bytes. */
     public static final int LENGTH = 32;
 
-    /** What X.509 has before an Ed25519 key (RFC 8410). */
+    /** The bytes that precede an Ed25519 key in its X.509 encoding (RFC 8410). */
     private static final byte[] X509_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
 
     private final byte[] bytes;
@@ -23,7 +23,6 @@ public final class PublicKey {
         this.bytes = bytes;
     }
 
-    /** The key of these 32 bytes. */
     public static PublicKey of(final byte[] bytes) {
         if (bytes.length != LENGTH) {
             throw new IllegalArgumentException("a public key has 32 bytes, not " + bytes.length);
@@ -32,9 +31,9 @@ public final class PublicKey {
     }
 
     /**
-     * Reads what {@link #toString} wrote.
+     * Parses the output of {@link #toString}.
      *
-     * @throws IllegalArgumentException with one line that does not quote the text.
+     * @throws IllegalArgumentException with a one-line reason that does not quote the text.
      */
     public static PublicKey parse(final String text) {
         final String word = KeyText.bare(text);
@@ -73,7 +72,7 @@ public final class PublicKey {
         }
     }
 
-    /** The same point as X25519 takes it: u = (1 + y) / (1 - y), by RFC 7748. */
+    /** Converts the key to its X25519 form: u = (1 + y) / (1 - y), as in RFC 7748. */
     BigInteger montgomeryU() {
         final BigInteger prime = BigInteger.TWO.pow(255).subtract(BigInteger.valueOf(19));
         final byte[] bigEndian = new byte[LENGTH];

@@ -3,12 +3,12 @@ package io.berth.wire;
 import java.util.regex.Pattern;
 
 /**
- * What may follow the name of a function and a colon: {@code $LATEST}, a version or an alias.
+ * The part of a function's name after the colon: {@code $LATEST}, a version or an alias.
  *
- * @param provisioned sandboxes kept started for it; of a version, without those of aliases.
- * @param changedAtNs when it was deployed or set, since 1970; 0: not known.
- * @param madeAtRevision of its function just before an alias was made, which tells it from earlier
- *     ones of its name; 0 for a version.
+ * @param provisioned its provisioned concurrency; for a version, excluding that of aliases.
+ * @param changedAtNs when it was deployed or set, in Unix time; 0 if unknown.
+ * @param madeAtRevision the function's revision just before the alias was created, which
+ *     distinguishes it from earlier aliases of the same name; 0 for a version.
  * @param hasFormer whether it can be rolled back.
  */
 public record Qualifier(
@@ -18,19 +18,19 @@ public record Qualifier(
         long changedAtNs,
         long madeAtRevision,
         boolean hasFormer) {
-    /** The function itself, as it was last deployed. */
+    /** The qualifier of the function's latest deployment. */
     public static final String LATEST = "$LATEST";
 
-    /** Of one function. */
+    /** The maximum number of published versions of one function. */
     public static final int MAX_VERSIONS = 256;
 
-    /** Of one function. */
+    /** The maximum number of aliases of one function. */
     public static final int MAX_ALIASES = 64;
 
     private static final Pattern ALIAS = Pattern.compile("(?![0-9]+$)[A-Za-z0-9_-]{1,128}");
     private static final Pattern SUFFIX = Pattern.compile(":[$A-Za-z0-9_-]{1,128}\\z");
 
-    /** Whether it is 1 to 128 letters, digits, '-' and '_', and no number. */
+    /** Whether the name is 1 to 128 letters, digits, '-' and '_', and not a number. */
     public static boolean isAlias(final String name) {
         return name != null && ALIAS.matcher(name).matches();
     }
@@ -39,18 +39,18 @@ public record Qualifier(
         return isAlias(name);
     }
 
-    /** What a version is called. */
+    /** Returns the version number as text, or {@code $LATEST} for 0. */
     public static String nameOf(final int version) {
         return version == 0 ? LATEST : Integer.toString(version);
     }
 
-    /** Whether a cell could have a function of this name, or it is one with a qualifier. */
+    /** Whether this could be a function's name, with or without a qualifier. */
     public static boolean isPossibleFunction(final String name) {
         return NameText.isPossible(name)
                 || name != null && NameText.isPossible(SUFFIX.matcher(name).replaceFirst(""));
     }
 
-    /** The published version that a function of this name is, as a worker hears it; 0: none. */
+    /** Returns the version number in a name of the form {@code NAME:VERSION}, or 0 if none. */
     public static int versionIn(final String name) {
         final int colon = name.lastIndexOf(':');
         final String number = name.substring(colon + 1);

@@ -2,19 +2,19 @@ package io.berth.wire;
 
 import io.berth.schemas.payload.ChunkDecoder;
 
-/** The receiver's side of a transfer (rule 42): takes each byte once, in order, within credit. */
+/** The receiver's flow control for a transfer (rule 42): accepts each byte once and in order. */
 public final class ReceiveWindow {
     private int received;
     private int upTo;
     private boolean hasGap;
     private boolean isCreditDue;
 
-    /** Bytes that have come without a gap. */
+    /** Returns the number of contiguous bytes received. */
     public int received() {
         return received;
     }
 
-    /** Bytes that may be sent in all. */
+    /** Returns the credit: the total number of bytes that the sender may send. */
     public int upTo() {
         return upTo;
     }
@@ -23,10 +23,7 @@ public final class ReceiveWindow {
         return hasGap;
     }
 
-    /**
-     * @param chunk whose checksum is right.
-     * @return how many bytes at its end are new, and now count as received.
-     */
+    /** Accepts a verified chunk, and returns how many bytes at its end are new. */
     public int take(final ChunkDecoder chunk) {
         final long end = chunk.position() + chunk.bodyLength();
         hasGap = chunk.position() > received;
@@ -39,12 +36,12 @@ public final class ReceiveWindow {
         return fresh;
     }
 
-    /** Whether half of the credit is used, so that more is worth a message. */
+    /** Whether at most half a window of credit is left, so that more should be granted. */
     public boolean runsLow() {
         return upTo - received <= PayloadLimits.WINDOW / 2;
     }
 
-    /** There is room for so many bytes in all. Credit is never taken back. */
+    /** Raises the credit to this total number of bytes. Credit never shrinks. */
     public void allow(final int total) {
         if (total > upTo) {
             upTo = total;
@@ -56,7 +53,7 @@ public final class ReceiveWindow {
         return isCreditDue;
     }
 
-    /** Whether the sender is to be told where the transfer stands. */
+    /** Sets whether a Credit message must be sent to the sender. */
     public void creditDue(final boolean isDue) {
         isCreditDue = isDue;
     }

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.function.LongToIntFunction;
 
 /**
- * Copies what a record and a message name alike, for messages of operators and other rare ones.
- * Texts must stand in the same order in both.
+ * Copies values between a record and an SBE message by name, using reflection, for admin and other
+ * rare messages. String fields must have the same order in both.
  */
 public final class RecordFields {
-    /** Of an encoder what sets a field, of a decoder what reads one, by the name of the field. */
+    /** The setters of an encoder class or the getters of a decoder class, by field name. */
     private static final ClassValue<Map<String, Method>> FIELDS =
             new ClassValue<>() {
                 @Override
@@ -33,11 +33,7 @@ public final class RecordFields {
 
     private RecordFields() {}
 
-    /**
-     * Sets a field of the message for each value of the record.
-     *
-     * @return the encoder.
-     */
+    /** Sets a message field for each component of the record, and returns the encoder. */
     public static <E> E write(final Record from, final E encoder) {
         Drafts.values(from).forEach((name, value) -> set(encoder, name, value));
         return encoder;
@@ -56,19 +52,16 @@ public final class RecordFields {
     }
 
     /**
-     * @param last values of the last components, which the message does not have.
-     * @return a record with the fields of the message; a record in it has its fields from there
-     *     too.
+     * Builds a record from the message's fields. Nested records are filled from the same message.
+     *
+     * @param last the values of the trailing components, which the message does not have.
      */
     public static <R extends Record> R read(
             final Class<R> type, final Object decoder, final Object... last) {
         return fill(type, decoder, value -> (int) value, last);
     }
 
-    /**
-     * @param toInt makes the numbers of which the record has an {@code int}.
-     * @return a record with the fields of the message.
-     */
+    /** Builds a record from the message's fields; {@code toInt} converts its int components. */
     public static <R extends Record> R read(
             final Class<R> type, final Object decoder, final LongToIntFunction toInt) {
         return fill(type, decoder, toInt);

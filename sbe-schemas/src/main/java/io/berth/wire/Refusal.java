@@ -1,17 +1,13 @@
 package io.berth.wire;
 
-/** Why a node lets somebody not in. It travels as its ordinal. */
+/** Why a node denies a peer a session. It is sent as its ordinal. */
 public enum Refusal {
     NO_KEY,
     UNKNOWN_KEY,
     WITHDRAWN_KEY,
     BAD_SIGNATURE;
 
-    /**
-     * One line that says what to do.
-     *
-     * @param key that was shown; null: none.
-     */
+    /** Returns a one-line remedy. {@code key} is the key that the peer presented, or null. */
     public String advice(final PublicKey key) {
         return switch (this) {
             case NO_KEY ->
@@ -29,7 +25,7 @@ public enum Refusal {
                             + " was revoked: create another with 'berth keys make FILE' and have an"
                             + " operator add it";
             case BAD_SIGNATURE ->
-                    "the signature is not that of "
+                    "the signature does not match the key "
                             + key
                             + ": use the file that 'berth keys make' wrote for this key";
         };

@@ -4,28 +4,28 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * What travels with a result, to a caller that has sent attributes or reads a stream. Empty means
- * none. All of it is the function's word; what is too long is cut.
+ * The metadata of a result, sent to callers that sent attributes or requested a stream. The values
+ * come from the function, are truncated if too long, and are empty if absent.
  *
- * @param contentType of the result; at most 256 characters.
- * @param errorType of a function error, such as {@code Runtime.ExitError}; at most 256 characters.
+ * @param contentType the result's content type; at most 256 characters.
+ * @param errorType the type of a function error, such as {@code Runtime.ExitError}; at most 256
+ *     characters.
  * @param logTail the last 4,096 bytes that the run printed, if the caller asked for them.
  */
 public record ResultAttributes(String contentType, String errorType, byte[] logTail) {
-    /** Of a result that has none. */
+    /** The attributes of a result that has none. */
     public static final ResultAttributes NONE = new ResultAttributes("", "", new byte[0]);
 
-    /** The error type of a result above its limit. */
+    /** The error type of a result that exceeds the size limit. */
     public static final String TOO_LARGE = "Function.ResponseSizeTooLarge";
 
-    /** A worker has not let an attempt at a request reach its function. No function can say so. */
+    /** Marks a request's attempt that the worker did not run. Functions cannot forge this value. */
     public static final ResultAttributes HELD_BACK =
             new ResultAttributes("", "Berth.AttemptHeldBack", new byte[0]);
 
     private static final int LONGEST_TEXT = 256;
     private static final int LONGEST_TAIL = 4_096;
 
-    /** Cuts what is too long. */
     public ResultAttributes {
         contentType = contentType.substring(0, Math.min(contentType.length(), LONGEST_TEXT));
         errorType = errorType.substring(0, Math.min(errorType.length(), LONGEST_TEXT));

@@ -1,17 +1,17 @@
 package io.berth.wire;
 
 /**
- * Where the calls of an alias go.
+ * The versions to which an alias routes its calls.
  *
- * @param version a published version, or 0 for the function itself.
- * @param secondVersion another published version that gets a share; 0: none.
+ * @param version a published version, or 0 for {@code $LATEST}.
+ * @param secondVersion another published version that gets a share of the calls, or 0 if none.
  * @param secondWeight that share in millionths.
  */
 public record Route(int version, int secondVersion, int secondWeight) {
-    /** The weight of all calls. */
+    /** The weight that stands for 100 % of the calls. */
     public static final int ALL = 1_000_000;
 
-    /** All calls to one version. */
+    /** Returns a route that sends all calls to one version. */
     public static Route to(final int version) {
         return new Route(version, 0, 0);
     }
@@ -27,12 +27,12 @@ public record Route(int version, int secondVersion, int secondWeight) {
                         && secondWeight <= ALL;
     }
 
-    /** Whether it names this published version. */
+    /** Whether the route refers to this published version. */
     public boolean names(final int number) {
         return number > 0 && (version == number || secondVersion == number);
     }
 
-    /** How many of so many sandboxes are for this published version. */
+    /** Returns this published version's share of the sandboxes, according to the weights. */
     public int share(final int number, final int sandboxes) {
         final int second = (int) (((long) sandboxes * secondWeight + ALL / 2) / ALL);
         if (number == version) {

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An element of a schema with its attributes and children. Reads the XML that our schemas are made
- * of, without text, entities and document types: the parser of the JDK takes a tenth of a second of
- * a command's start.
+ * An XML element of an SBE schema. This minimal parser supports no text, entities or DTDs. It
+ * replaces the JDK's parser, which adds 0.1 s to a command's start-up.
  */
 final class SchemaElement {
     private final String localName;
@@ -21,9 +20,7 @@ final class SchemaElement {
         this.localName = localName;
     }
 
-    /**
-     * @return the outermost element. @throws IllegalArgumentException when the text is not whole.
-     */
+    /** Returns the root element. Throws IllegalArgumentException if the XML is malformed. */
     static SchemaElement parse(final String text) {
         final SchemaElement document = new SchemaElement("");
         final Deque<SchemaElement> open = new ArrayDeque<>(List.of(document));
@@ -37,7 +34,7 @@ final class SchemaElement {
             } else if (text.startsWith("</", at)) {
                 end = after(text, ">", at);
                 if (!open.pop().localName.equals(localName(text, at + 2))) {
-                    throw new IllegalArgumentException("an end without its element at " + at);
+                    throw new IllegalArgumentException("unmatched end tag at " + at);
                 }
             } else {
                 final SchemaElement element = new SchemaElement(localName(text, at + 1));
@@ -50,7 +47,7 @@ final class SchemaElement {
             at = text.indexOf('<', end);
         }
         if (open.size() != 1 || document.children.size() != 1) {
-            throw new IllegalArgumentException("an element has no end");
+            throw new IllegalArgumentException("an element has no end tag");
         }
         return document.children.get(0);
     }
@@ -98,7 +95,7 @@ final class SchemaElement {
         return text.substring(begin, end);
     }
 
-    /** Without the prefix of its namespace. */
+    /** Returns the name without its namespace prefix. */
     String getLocalName() {
         return localName;
     }
@@ -107,7 +104,7 @@ final class SchemaElement {
         return attributes.containsKey(name);
     }
 
-    /** Empty where there is none. */
+    /** Returns the attribute's value, or an empty string if it is absent. */
     String getAttribute(final String name) {
         return attributes.getOrDefault(name, "");
     }

@@ -11,11 +11,10 @@ import java.util.Set;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Reads the layouts of every message out of a schema, one for each version of the schema from 1 on,
- * once, when the check of that schema is first asked for. Knows what SBE 1.0 allows in our schemas:
- * primitive and array types, composites with references and offsets, enums, sets, nested groups,
- * variable data, explicit block lengths, constants. Anything else stops it: a schema is part of the
- * program.
+ * Reads the layout of every message from an SBE schema, for each schema version from 1 on. It
+ * supports the part of SBE 1.0 that Berth's schemas use: primitive and array types, composites with
+ * references and offsets, enums, sets, nested groups, variable data, explicit block lengths and
+ * constants. Anything else throws, because a schema is part of the program.
  */
 final class SchemaLayouts {
     private static final Set<String> UNSIGNED = Set.of("uint8", "uint16", "uint32");
@@ -54,7 +53,6 @@ final class SchemaLayouts {
         }
     }
 
-    /** Reads a schema from the class path. */
     static SchemaLayouts fromResource(final String resource) {
         try (InputStream in = SchemaLayouts.class.getResourceAsStream(resource)) {
             if (in == null) {
@@ -86,9 +84,7 @@ final class SchemaLayouts {
         return version;
     }
 
-    /**
-     * @return the layouts as a version of the schema has them, from 1 to its own.
-     */
+    /** Returns the layouts in a schema version, from 1 to the newest. */
     Int2ObjectHashMap<BlockLayout> layoutByTemplate(final int ofVersion) {
         return layoutsByVersion.get(ofVersion - 1);
     }
@@ -106,7 +102,7 @@ final class SchemaLayouts {
         }
     }
 
-    /** What an older version has is the front of each kind: what came later stands behind it. */
+    /** Checks that newer fields, groups and variable data follow the older ones of their kind. */
     private void checkOrder(final SchemaElement block) {
         final Map<String, Integer> newest = new HashMap<>();
         for (final SchemaElement child : children(block, null)) {
@@ -115,7 +111,7 @@ final class SchemaLayouts {
                 throw unsupported(
                         "sinceVersion of "
                                 + child.getAttribute("name")
-                                + ": what is new stands last, and is of a version up to the schema's");
+                                + ": additions must come last and not be newer than the schema");
             }
             newest.put(child.getLocalName(), since);
             if ("group".equals(child.getLocalName())) {
@@ -220,10 +216,10 @@ final class SchemaLayouts {
 
     private IllegalStateException unsupported(final String what) {
         return new IllegalStateException(
-                "schema " + name + " uses what the structure check does not know: " + what);
+                "schema " + name + " has a feature that the structure check lacks: " + what);
     }
 
-    /** Without what later versions have added. */
+    /** Returns the child elements, except those added after this schema version. */
     private static List<SchemaElement> childrenOf(
             final SchemaElement parent, final String localName, final int ofVersion) {
         final List<SchemaElement> elements = children(parent, localName);

@@ -4,11 +4,11 @@ import io.berth.schemas.payload.BooleanType;
 import io.berth.schemas.payload.CreditDecoder;
 
 /**
- * The sender's side of a transfer (rule 42). Streams lose nothing while they stand, so no byte is
- * sent again for a timer: an empty chunk asks, and the receiver says if there is a gap.
+ * The sender's flow control for a transfer (rule 42). Connected streams are reliable, so a timeout
+ * resends no data: it sends an empty chunk, and the receiver reports any gap.
  */
 public final class SendWindow {
-    /** Nothing is to be sent now. */
+    /** The result of {@link #next} if there is nothing to send now. */
     public static final int NOTHING = -1;
 
     private static final long ASK_NS = 250_000_000L;
@@ -19,10 +19,10 @@ public final class SendWindow {
     private long upTo;
     private long sentNs;
 
-    /** Every chunk behind a gap tells of it: it is filled once, until it is asked for again. */
+    /** The last gap that was resent. Further reports of it are ignored until the next probe. */
     private int filledAt;
 
-    /** Begins behind what the receiver has already. */
+    /** Starts the transfer after the bytes that the receiver already has. */
     public void begin(final long nowNs, final int received, final long allowed) {
         position = received;
         furthest = received;
@@ -32,17 +32,17 @@ public final class SendWindow {
         filledAt = NOTHING;
     }
 
-    /** Where the next chunk begins. */
+    /** Returns the offset of the next chunk. */
     public int position() {
         return position;
     }
 
-    /** Bytes that are never needed again. */
+    /** Returns the number of bytes that the receiver has acknowledged. */
     public int confirmed() {
         return confirmed;
     }
 
-    /** One that is outdated, or confirms what was never sent, changes nothing. */
+    /** Applies a Credit message, unless it is outdated or acknowledges bytes never sent. */
     public void onCredit(final CreditDecoder credit) {
         if (credit.received() < confirmed || credit.received() > furthest) {
             return;
@@ -57,8 +57,9 @@ public final class SendWindow {
     }
 
     /**
-     * @param available bytes that there are so far, from the start.
-     * @return length of the chunk to send, which may be 0, or {@link #NOTHING}.
+     * Returns the length of the next chunk, 0 for a probe, or {@link #NOTHING}.
+     *
+     * @param available how many bytes of the content exist so far.
      */
     public int next(final long nowNs, final int available) {
         final long length = Math.min(PayloadLimits.CHUNK, Math.min(available, upTo) - position);
@@ -68,7 +69,7 @@ public final class SendWindow {
         return confirmed < available && nowNs - sentNs >= ASK_NS ? 0 : NOTHING;
     }
 
-    /** The transport has taken the chunk. */
+    /** Records that the transport has accepted a chunk. */
     public void sent(final long nowNs, final int length) {
         position += length;
         furthest = Math.max(furthest, position);

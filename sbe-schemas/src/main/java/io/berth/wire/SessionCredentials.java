@@ -7,18 +7,18 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * What peers and nodes say to each other before there is a session: a request, perhaps a challenge,
- * and its response. Who has no key and is no caller, or is of an older version, says nothing. The
- * readers take any bytes.
+ * Encodes the authentication exchange that opens a session: a request, an optional challenge and
+ * its response. Peers of older releases send an empty request, as do peers without a key that are
+ * neither callers nor operators. The decoding methods accept arbitrary bytes.
  */
 public final class SessionCredentials {
-    /** Streams from this id on carry the answers of sessions. */
+    /** The lowest stream id for the egress streams of sessions. */
     public static final int FIRST_ANSWER_STREAM = 1 << 16;
 
-    /** Random bytes in a challenge. */
+    /** The number of random bytes in a challenge. */
     public static final int NONCE_LENGTH = 32;
 
-    /** Bytes of the hash of a ticket. */
+    /** The length of a ticket's hash in bytes. */
     public static final int HASH_LENGTH = 32;
 
     private static final String PURPOSE = "session";
@@ -31,7 +31,7 @@ public final class SessionCredentials {
 
     private SessionCredentials() {}
 
-    /** Of a peer that only wants to call functions. */
+    /** Returns the request of a peer without a key that only invokes functions. */
     public static byte[] caller() {
         return CALLER.clone();
     }
@@ -41,7 +41,7 @@ public final class SessionCredentials {
                 || after(CALLER, credentials, PublicKey.LENGTH) != null;
     }
 
-    /** Returns the request of a peer without a key that operates the cluster and is no worker. */
+    /** Returns the request of an operator without a key. */
     public static byte[] operator() {
         return OPERATOR.clone();
     }
@@ -50,7 +50,7 @@ public final class SessionCredentials {
         return Arrays.equals(OPERATOR, credentials);
     }
 
-    /** The challenge that no caller can meet: what is left of the sessions is for others. */
+    /** Returns the challenge that rejects a caller because the remaining sessions are reserved. */
     public static byte[] taken() {
         return TAKEN.clone();
     }
@@ -59,7 +59,7 @@ public final class SessionCredentials {
         return Arrays.equals(TAKEN, challenge);
     }
 
-    /** The request of a peer with this key; null: it has none. */
+    /** Returns the request of a peer with this key, which is null if the peer has none. */
     public static byte[] request(final boolean isCaller, final PublicKey key) {
         if (key == null) {
             return isCaller ? caller() : new byte[0];
@@ -67,18 +67,18 @@ public final class SessionCredentials {
         return join(isCaller ? CALLER : KEY, key.bytes());
     }
 
-    /** The key that a request shows; null: none. */
+    /** Returns the key in a request, or null if it has none. */
     public static PublicKey keyOf(final byte[] request) {
         final byte[] key = after(isCaller(request) ? CALLER : KEY, request, PublicKey.LENGTH);
         return key == null ? null : PublicKey.of(key);
     }
 
-    /** The challenge that says why there will be no session: Aeron's own refusal has no words. */
+    /** Returns a challenge that carries a denial, because Aeron's own rejection has no reason. */
     public static byte[] refused(final Refusal refusal) {
         return join(REFUSED, new byte[] {(byte) refusal.ordinal()});
     }
 
-    /** Null where the challenge is no refusal. */
+    /** Returns the denial that a challenge carries, or null if it carries none. */
     public static Refusal refusalOf(final byte[] challenge) {
         for (final Refusal refusal : Refusal.values()) {
             if (Arrays.equals(refused(refusal), challenge)) {
@@ -88,15 +88,12 @@ public final class SessionCredentials {
         return null;
     }
 
-    /** The challenge to sign a nonce. */
+    /** Returns the challenge that asks the peer to sign a nonce. */
     public static byte[] challenge(final byte[] nonce) {
         return join(SIGN, nonce);
     }
 
-    /**
-     * Signs a challenge together with the hash of a ticket. @return no bytes where it asks for no
-     * signature.
-     */
+    /** Signs a challenge's nonce and the ticket's hash. Returns no bytes for other challenges. */
     public static byte[] response(
             final Identity identity, final byte[] challenge, final UUID ticket) {
         final byte[] nonce = after(SIGN, challenge, NONCE_LENGTH);
@@ -107,10 +104,7 @@ public final class SessionCredentials {
         return join(hash, identity.sign(PURPOSE, join(nonce, hash)));
     }
 
-    /**
-     * Checks a response; takes milliseconds. @return the hash of its ticket, null: it proves
-     * nothing.
-     */
+    /** Verifies a response, which takes milliseconds. Returns its ticket hash, or null if bad. */
     public static byte[] verify(final PublicKey key, final byte[] nonce, final byte[] response) {
         if (response.length != HASH_LENGTH + Identity.SIGNATURE_LENGTH) {
             return null;
@@ -124,7 +118,7 @@ public final class SessionCredentials {
                 : null;
     }
 
-    /** Of the random ticket with which a peer shows a new leader that a session is its own. */
+    /** Hashes the random ticket with which a peer proves to a new leader that it owns a session. */
     public static byte[] hash(final UUID ticket) {
         return Identity.sha256(
                 ByteBuffer.allocate(2 * Long.BYTES)
@@ -133,7 +127,7 @@ public final class SessionCredentials {
                         .array());
     }
 
-    /** A stream id for the answers of a session that no stranger can guess and publish to. */
+    /** Returns a random egress stream id, so that outsiders cannot guess it and publish to it. */
     public static int newAnswerStream() {
         return new SecureRandom().nextInt(FIRST_ANSWER_STREAM, Integer.MAX_VALUE);
     }

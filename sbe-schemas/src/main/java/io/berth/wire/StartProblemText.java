@@ -13,11 +13,11 @@ public record StartProblemText(String errorType, String errorMessage) {
     private static final String SEPARATOR = ": ";
     private static final Pattern TYPED = Pattern.compile("\\S+: ([\\w.$]+): (.*)");
 
-    /** Joiners stay, because several scripts and emoji need them. */
+    /** Excludes zero-width joiners and non-joiners, which several scripts and emoji need. */
     private static final Pattern UNPRINTABLE =
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\x{200C}\\x{200D}]]");
 
-    /** Returns the whole text for a problem that a worker has met. */
+    /** Returns the full text for a worker's start failure. */
     public static String of(final String worker, final String problem) {
         return worker + SEPARATOR + problem;
     }

@@ -4,38 +4,36 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * Walks the structure of a message before anything decodes it: header, block lengths, groups,
- * lengths of variable data, and that the message ends where its bytes end. After {@link #OK} the
- * generated decoders can be walked from front to back without an exception; values are still to be
- * validated by whoever uses them.
+ * Validates the structure of an SBE message before it is decoded: header, block lengths, groups,
+ * variable data and total length. After {@link #OK}, the generated decoders can read it in order
+ * without an exception; the caller must still validate the values.
  *
- * <p>Decoding is strict: the exact schema, a version from 1 to its own, the templates and exact
- * block lengths of that version, no trailing bytes. The layouts come from the schema itself, so
- * that a change of it can't be forgotten here.
+ * <p>The check is strict: it requires the exact schema, a known version, that version's templates
+ * and block lengths, and no trailing bytes. The layouts are read from the schema itself, so they
+ * cannot get out of date.
  *
- * <p>Immutable, so safe from any thread. Nothing is allocated by a check, nothing throws whatever
- * the bytes are.
+ * <p>Immutable and thread-safe. A check never allocates or throws, whatever the input.
  */
 public final class StructureCheck {
-    /** The message is sound. */
+    /** The message is well-formed. */
     public static final int OK = 0;
 
-    /** Another schema id. */
+    /** The schema id is wrong. */
     public static final int BAD_SCHEMA = 1;
 
-    /** A version of the schema that is not accepted. */
+    /** The schema version is not accepted. */
     public static final int BAD_VERSION = 2;
 
-    /** No such template. */
+    /** The template id is unknown. */
     public static final int UNKNOWN_TEMPLATE = 3;
 
-    /** The block of the message or of a group entry has another length. */
+    /** The block length of the message or of a group entry is wrong. */
     public static final int BAD_BLOCK_LENGTH = 4;
 
     /** The message ends before its structure does. */
     public static final int TRUNCATED = 5;
 
-    /** The message goes on after its structure has ended. */
+    /** There are extra bytes after the end of the message's structure. */
     public static final int TRAILING_BYTES = 6;
 
     /** Variable data is longer than its type allows. */
@@ -44,10 +42,10 @@ public final class StructureCheck {
     /** A group has fewer or more entries than its type allows. */
     public static final int BAD_GROUP_COUNT = 8;
 
-    /** Offset and length lie outside the buffer: a mistake of the caller. */
+    /** The caller passed an offset and length that lie outside the buffer. */
     public static final int BAD_RANGE = 9;
 
-    /** Bytes of the message header of every schema. */
+    /** The length of the message header in bytes, which is the same in every schema. */
     public static final int HEADER_LENGTH = 8;
 
     private static final int BLOCK_LENGTH_OFFSET = 0;
@@ -65,36 +63,27 @@ public final class StructureCheck {
         newestVersion = schema.version();
     }
 
-    /** Messages between clients, workers, operators and the balancer. */
+    /** Returns the check for messages between the nodes and clients, workers or operators. */
     public static StructureCheck protocol() {
         return Protocol.INSTANCE;
     }
 
-    /** Messages of the payload stream. */
+    /** Returns the check for messages between clients and workers. */
     public static StructureCheck payload() {
         return Payload.INSTANCE;
     }
 
-    /** Records of a snapshot. */
+    /** Returns the check for the records of a snapshot. */
     public static StructureCheck snapshot() {
         return Snapshot.INSTANCE;
     }
 
-    /**
-     * Checks one message with its header.
-     *
-     * @param offset of the header in the buffer
-     * @param length of the whole message
-     * @return {@link #OK} or the first thing that is wrong, see {@link #describe(int)}
-     */
+    /** Checks a message with its header. Returns {@link #OK} or the code of the first error. */
     public int check(final DirectBuffer buffer, final int offset, final int length) {
         return check(buffer, offset, length, newestVersion);
     }
 
-    /**
-     * Checks one message with its header where versions above one are not accepted yet, though they
-     * are known.
-     */
+    /** Checks a message with its header, rejecting schema versions above {@code upToVersion}. */
     public int check(
             final DirectBuffer buffer, final int offset, final int length, final int upToVersion) {
         if (offset < 0 || length < 0 || (long) offset + length > buffer.capacity()) {
@@ -126,24 +115,24 @@ public final class StructureCheck {
         return end == limit ? OK : TRAILING_BYTES;
     }
 
-    /** Checks one message with its header. @return its template id, or -1 if it is not sound. */
+    /** Checks a message with its header. Returns its template id, or -1 if it is malformed. */
     public int templateOf(final DirectBuffer buffer, final int offset, final int length) {
         return check(buffer, offset, length) == OK
                 ? uint16(buffer, offset + TEMPLATE_ID_OFFSET)
                 : -1;
     }
 
-    /** How a message looks in the newest version of the schema. */
+    /** Returns a message's layout in the newest schema version. */
     public BlockLayout layout(final int templateId) {
         return layout(templateId, newestVersion);
     }
 
-    /** How a message looks in one version of the schema; null if that version does not have it. */
+    /** Returns a message's layout in a schema version, or null if that version lacks it. */
     public BlockLayout layout(final int templateId, final int version) {
         return schema.layoutByTemplate(version).get(templateId);
     }
 
-    /** A code in words. */
+    /** Describes a result code in words. */
     public static String describe(final int code) {
         return switch (code) {
             case OK -> "sound";

@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Chunks and credits, which are the same both ways. Not thread safe. */
+/** Encodes and verifies Chunk and Credit messages, for both directions. Not thread-safe. */
 public final class TransferCodec {
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -17,14 +17,12 @@ public final class TransferCodec {
     private final CreditEncoder credit = new CreditEncoder();
     private final Crc32c crc = new Crc32c();
 
-    /** Holds the message that was made last, from its start. */
+    /** Returns the buffer with the last encoded message at offset 0. */
     public DirectBuffer buffer() {
         return buffer;
     }
 
-    /**
-     * @return length of the message.
-     */
+    /** Encodes a Chunk message and returns its length. */
     public int chunk(
             final long transferId,
             final int position,
@@ -39,9 +37,7 @@ public final class TransferCodec {
         return chunk.limit();
     }
 
-    /**
-     * @return length of the message.
-     */
+    /** Encodes a Credit message and returns its length. */
     public int credit(final long transferId, final ReceiveWindow window) {
         credit.wrapAndApplyHeader(buffer, 0, header)
                 .transferId(transferId)
@@ -51,14 +47,14 @@ public final class TransferCodec {
         return credit.limit();
     }
 
-    /** Whether body and position are as they were sent. */
+    /** Whether the chunk's checksum matches its body and position. */
     public boolean isWhole(final ChunkDecoder message) {
         final int length = message.bodyLength();
         final long sum = crc.compute(message.buffer(), offsetOfLast(length, message), length);
         return (sum ^ message.position()) == message.checksum();
     }
 
-    /** Where so many last bytes of its body begin in the buffer of the message. */
+    /** Returns the buffer offset of the last {@code bytes} bytes of the chunk's body. */
     public static int offsetOfLast(final int bytes, final ChunkDecoder message) {
         return message.limit() + ChunkDecoder.bodyHeaderLength() + message.bodyLength() - bytes;
     }

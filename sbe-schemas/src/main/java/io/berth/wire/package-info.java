@@ -1,5 +1,5 @@
 /**
- * What every peer needs to speak the protocol, whatever its role: a structure check that makes
- * generated decoders safe to walk, and the certificate of a placement with its keys.
+ * Protocol support that every peer needs: the structure check that makes generated decoders safe to
+ * use, and the MAC that authenticates placements, with its keys.
  */
 package io.berth.wire;
