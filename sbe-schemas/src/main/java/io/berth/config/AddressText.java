@@ -2,7 +2,7 @@ package io.berth.config;
 
 import java.util.regex.Pattern;
 
-/** Tells addresses from names that somebody has to be asked about. */
+/** Distinguishes IP literals from host names that need a DNS lookup. */
 public final class AddressText {
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
 
@@ -10,15 +10,12 @@ public final class AddressText {
 
     private AddressText() {}
 
-    /** Whether it stands for all addresses of a machine: one can listen there, not send there. */
+    /** Whether the host is a wildcard address, which is valid for listening but not sending. */
     public static boolean isAny(final String host) {
         return ANY.matcher(host).matches();
     }
 
-    /**
-     * Whether a host needs no name server: an IPv4 address, an IPv6 address in brackets or without,
-     * or {@code localhost}.
-     */
+    /** Whether the host is an IPv4 address, an IPv6 address or {@code localhost}. */
     public static boolean isLiteral(final String host) {
         return "localhost".equals(host) || host.indexOf(':') >= 0 || IPV4.matcher(host).matches();
     }

@@ -13,8 +13,8 @@ public final class BackgroundThread implements AutoCloseable {
     private final long endLimitMs;
 
     /**
-     * @param work done once; it asks {@link #pause} or {@link #isStopped} when to end.
-     * @param endLimitMs how long {@link #close} waits for its end; 0: it does not wait.
+     * @param work runs once, and must return when {@link #pause} or {@link #isStopped} is true.
+     * @param endLimitMs how long {@link #close} waits for the thread to exit; 0 means not at all.
      */
     public BackgroundThread(final String name, final long endLimitMs, final Runnable work) {
         this.endLimitMs = endLimitMs;
@@ -22,7 +22,7 @@ public final class BackgroundThread implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /** Runs tasks in turn on a daemon thread that is there only while there are some. */
+    /** Returns a serial executor whose daemon thread exits when there are no tasks. */
     public static Executor onDemand(final String name) {
         return new ThreadPoolExecutor(
                 0,
@@ -33,16 +33,11 @@ public final class BackgroundThread implements AutoCloseable {
                 work -> new BackgroundThread(name, 0, work).thread);
     }
 
-    /** Begins the work. */
     public void start() {
         thread.start();
     }
 
-    /**
-     * Waits for so long, or until the work is to end.
-     *
-     * @return whether it is to end.
-     */
+    /** Sleeps for this long, or until closed or interrupted. Returns whether the work must stop. */
     public boolean pause(final long milliseconds) {
         try {
             return stop.await(milliseconds, TimeUnit.MILLISECONDS);
@@ -52,7 +47,7 @@ public final class BackgroundThread implements AutoCloseable {
         }
     }
 
-    /** Whether the work is to end. */
+    /** Whether {@link #close} has been called. */
     public boolean isStopped() {
         return stop.getCount() == 0;
     }
@@ -65,7 +60,7 @@ public final class BackgroundThread implements AutoCloseable {
         }
     }
 
-    /** Waits for the end of a thread, no longer than this and not when interrupted. */
+    /** Waits for a thread to exit, until the timeout or until the caller is interrupted. */
     public static void join(final Thread thread, final long limitMs) {
         try {
             thread.join(limitMs);

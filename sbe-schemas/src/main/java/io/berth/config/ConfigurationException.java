@@ -1,8 +1,6 @@
 package io.berth.config;
 
-/**
- * A value of the configuration is missing or not allowed; the message is one line that says which.
- */
+/** A configuration value is missing or invalid. The one-line message names it. */
 public final class ConfigurationException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the threads of this process have allocated, and how often it was collected: looked at once a
- * second, at the cost of some hundred bytes each time. For one thread, which polls.
+ * Samples this process's allocated bytes and garbage collection count once a second. Each sample
+ * allocates a few hundred bytes. Only the polling thread may use it.
  */
 public final class HeapUse {
-    /** Where the JVM does not tell. */
+    /** The value of {@link #allocatedBytes()} if the JVM does not report allocation. */
     public static final long NOT_TOLD = -1;
 
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -35,12 +35,7 @@ public final class HeapUse {
         }
     }
 
-    /**
-     * Looks again when it is time.
-     *
-     * @param nowNs of any monotonic clock.
-     * @return whether it looked.
-     */
+    /** Takes a sample if one is due on this monotonic clock, and returns whether it did. */
     public boolean poll(final long nowNs) {
         if (nextNs != Long.MIN_VALUE && nowNs - nextNs < 0) {
             return false;
@@ -61,12 +56,12 @@ public final class HeapUse {
         return true;
     }
 
-    /** By all threads that live, since each began; {@link #NOT_TOLD}. */
+    /** Returns the total bytes that all live threads have allocated, or {@link #NOT_TOLD}. */
     public long allocatedBytes() {
         return allocatedBytes;
     }
 
-    /** Garbage collections since the process began. */
+    /** Returns the number of garbage collections since the process started. */
     public long collections() {
         return collections;
     }

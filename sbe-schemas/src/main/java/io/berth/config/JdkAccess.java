@@ -3,20 +3,19 @@ package io.berth.config;
 import org.agrona.DirectBuffer;
 
 /**
- * The one package of the JDK that a JVM with Berth must open: buffers work with it. Asked before
- * the first of them is made, so that who forgot it is told how, and not by an {@link
- * IllegalAccessError}.
+ * Checks that the JVM opens the JDK package that Agrona's buffers need. Call it before creating a
+ * buffer, so that users see the missing option instead of an {@link IllegalAccessError}.
  */
 public final class JdkAccess {
     private static final String PACKAGE = "jdk.internal.misc";
 
-    /** For the command line of a JVM. In a jar that is started itself, its manifest can say it. */
+    /** The required JVM option. An executable jar can use {@code Add-Opens} in its manifest. */
     public static final String FLAG = "--add-opens=java.base/" + PACKAGE + "=ALL-UNNAMED";
 
     private JdkAccess() {}
 
     /**
-     * @throws ConfigurationException with one line that says what is missing.
+     * @throws ConfigurationException with a one-line remedy if the package is not open.
      */
     public static void require() {
         if (!Object.class.getModule().isExported(PACKAGE, DirectBuffer.class.getModule())) {

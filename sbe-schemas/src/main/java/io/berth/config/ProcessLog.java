@@ -7,8 +7,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.function.Consumer;
 
 /**
- * The log of a node or worker: one line for each thing, with date and time in UTC and whose it is,
- * as {@code 2026-03-01T09:05:07.042Z berth node 0: leads in term 7}. Safe from any thread.
+ * The thread-safe log of a node or worker. Each event is one line with a UTC timestamp and the
+ * process name, as in {@code 2026-03-01T09:05:07.042Z berth node 0: leads in term 7}.
  */
 public final class ProcessLog implements Consumer<String> {
     private static final DateTimeFormatter TIME =
@@ -17,20 +17,18 @@ public final class ProcessLog implements Consumer<String> {
     private final PrintStream stream;
     private final String process;
 
-    /**
-     * @param process whose log it is, such as {@code berth node 0}.
-     */
+    /** {@code process} is the name shown in each line, such as {@code berth node 0}. */
     public ProcessLog(final PrintStream stream, final String process) {
         this.stream = stream;
         this.process = process;
     }
 
-    /** Date and time as every log of Berth has them. */
+    /** Formats a timestamp as all of Berth's logs do. */
     public static String time(final Instant instant) {
         return TIME.format(instant);
     }
 
-    /** Writes one line, whatever breaks the text holds. */
+    /** Writes the text as one line, replacing any line breaks in it. */
     @Override
     public void accept(final String text) {
         final String line = text.strip().replaceAll("\\s*\\R\\s*", " | ");

@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Values of a properties file, overridden by environment (BERTH_NODE_ID for berth.node.id) and that
- * by system properties. Durations are a number and ns, us, ms, s, m or h; sizes a number and k, m,
- * g or nothing. Every complaint is a {@link ConfigurationException} of one line that names the key,
- * the value and what is allowed. What has no effect, or another one than it seems, is told by
- * {@link #warnings}. Not thread safe.
+ * Reads settings from a properties file. Environment variables (BERTH_NODE_ID for berth.node.id)
+ * override the file, and system properties override both. Durations are a number with ns, us, ms,
+ * s, m or h; sizes a number with an optional k, m or g. An invalid value throws a one-line {@link
+ * ConfigurationException} with the key, the value and what is allowed. Settings with no effect, or
+ * an unexpected one, appear in {@link #warnings}. Not thread-safe.
  */
 public final class ProcessProperties {
     private static final long NS_PER_MS = 1_000_000L;
@@ -37,10 +37,10 @@ public final class ProcessProperties {
     private final Set<String> warnings = new LinkedHashSet<>();
 
     /**
-     * A value and where it is from.
+     * A value and its source.
      *
-     * @param written without the space around it.
-     * @param meant without quotes and comment as well.
+     * @param written the value without surrounding white space.
+     * @param meant the value without quotes and trailing comment as well.
      */
     private record Setting(String written, String meant, String origin) {}
 
@@ -62,7 +62,7 @@ public final class ProcessProperties {
         return load(path, System.getenv(), System.getProperties());
     }
 
-    /** With these overrides in place of those of this process. */
+    /** Loads the file with these overrides instead of the process's environment and properties. */
     public static ProcessProperties load(
             final Path path, final Map<String, String> environment, final Properties system) {
         try {
@@ -93,15 +93,13 @@ public final class ProcessProperties {
         return key.toUpperCase(Locale.ROOT).replace('.', '_');
     }
 
-    /**
-     * @return the value without surrounding space, quotes and comment, or null where there is none.
-     */
+    /** Returns the value without surrounding space, quotes and comment, or null if it is unset. */
     public String text(final String key) {
         final Setting setting = setting(key);
         return setting == null ? null : setting.meant;
     }
 
-    /** The first that has a value: an empty one counts as none, and is told. */
+    /** Returns the value of highest precedence, or null. Skips empty values with a warning. */
     private Setting setting(final String key) {
         known.add(key);
         final String variable = environmentName(key);
@@ -135,10 +133,8 @@ public final class ProcessProperties {
     }
 
     /**
-     * A path, where {@code ~} is the home directory. What is there under the name as it was written
-     * to the letter, quotes or comment included, goes on to be used: it may hold data.
-     *
-     * @return null where there is none.
+     * Returns a path with {@code ~} expanded, or null if it is unset. If a file exists under the
+     * literal text, including quotes or comment, that file is used, because it may hold data.
      */
     public Path path(final String key) {
         final Setting setting = setting(key);
@@ -186,7 +182,7 @@ public final class ProcessProperties {
         }
     }
 
-    /** As {@link #path(String)}. @throws ConfigurationException where there is none. */
+    /** Like {@link #path(String)}, but throws a {@link ConfigurationException} if it is unset. */
     public Path requiredPath(final String key, final String what) {
         requiredText(key, what);
         return path(key);
@@ -222,9 +218,6 @@ public final class ProcessProperties {
         }
     }
 
-    /**
-     * @return nanoseconds.
-     */
     public long durationNs(
             final String key, final long defaultNs, final long minNs, final long maxNs) {
         final String value = text(key);
@@ -240,9 +233,7 @@ public final class ProcessProperties {
                         allowed);
     }
 
-    /**
-     * @return bytes.
-     */
+    /** Returns a size in bytes. */
     public long size(
             final String key, final long defaultBytes, final long minBytes, final long maxBytes) {
         final String value = text(key);
@@ -258,9 +249,7 @@ public final class ProcessProperties {
                         allowed);
     }
 
-    /**
-     * @return bytes, a power of two as transports want their buffers.
-     */
+    /** Returns a size in bytes that must be a power of two, as Aeron's term buffers require. */
     public int termLength(
             final String key, final int defaultBytes, final int minBytes, final int maxBytes) {
         final long bytes = size(key, defaultBytes, minBytes, maxBytes);
@@ -291,8 +280,8 @@ public final class ProcessProperties {
     }
 
     /**
-     * Refuses keys of the file that start like ours and that nobody asked for: most are spelling
-     * mistakes. What looks less like ours, or is set elsewhere, is told.
+     * Throws for unknown keys in the file that have one of these prefixes, which are usually typos.
+     * Other unknown keys, and those in the environment or system properties, only cause warnings.
      */
     public void refuseUnknown(final String... prefixes) {
         for (final Map.Entry<String, SettingsFile.Entry> entry : file.entrySet()) {
@@ -319,7 +308,7 @@ public final class ProcessProperties {
             }
         }
         for (final String name : new TreeSet<>(environment.keySet())) {
-            // Much begins so that is for other processes; only what is nearly a key is told.
+            // Many BERTH_ variables are for other processes, so warn only about near misses.
             final String near = SettingText.nearest(name, known);
             if (name.startsWith(OUR_ENVIRONMENT)
                     && near != null
@@ -339,17 +328,17 @@ public final class ProcessProperties {
         return near == null ? "" : ": did you mean " + near + "?";
     }
 
-    /** Adds a line to {@link #warnings}: a value does not do what it seems to. */
+    /** Adds a line to {@link #warnings}. */
     public void warn(final String line) {
         warnings.add(line);
     }
 
-    /** What was not understood as it may be meant, a line each. */
+    /** Returns one line for each setting that may not have its intended effect. */
     public Collection<String> warnings() {
         return warnings;
     }
 
-    /** Every value that is in force and was not left to its default, by where it is from. */
+    /** Returns all explicitly set values that are in effect, grouped by their source. */
     public String inForce() {
         final Map<String, StringBuilder> byOrigin = new TreeMap<>();
         inForce.forEach(

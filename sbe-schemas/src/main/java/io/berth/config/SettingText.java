@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a person meant by the text of a setting. */
+/** Cleans up hand-written setting values, and suggests names for misspelt keys. */
 final class SettingText {
     private static final Pattern COMMENT = Pattern.compile("^(.*?)\\s+(?:#|//|;).*$");
     private static final Pattern QUOTED =
@@ -13,17 +13,17 @@ final class SettingText {
     private static final Pattern AROUND =
             Pattern.compile("^[\\s\\u00A0\\u200B\\uFEFF]+|[\\s\\u00A0\\u200B\\uFEFF]+$");
 
-    /** Two letters wrong in a short word make another word. */
+    /** Tolerates one typo per five letters, because two typos turn a short word into another. */
     private static final int LETTERS_PER_MISTAKE = 5;
 
     private SettingText() {}
 
-    /** Without space around it, also such that editors and web pages leave and nobody sees. */
+    /** Strips surrounding white space, including invisible characters from editors and the web. */
     static String strip(final String text) {
         return AROUND.matcher(text).replaceAll("");
     }
 
-    /** Without quotes around it and a comment behind it. */
+    /** Strips surrounding quotes and a trailing comment. */
     static String meant(final String text) {
         final String stripped = strip(text);
         final Matcher quoted = QUOTED.matcher(stripped);
@@ -38,7 +38,7 @@ final class SettingText {
         return comment.matches() ? strip(comment.group(1)) : stripped;
     }
 
-    /** The name that was probably meant; null: none is near. */
+    /** Returns the most similar name, or null if none is similar enough. */
     static String nearest(final String written, final Collection<String> names) {
         final String plain = plain(written);
         String nearest = null;
@@ -53,12 +53,12 @@ final class SettingText {
         return nearest;
     }
 
-    /** Case, separators and the prefix are what is mistaken most. */
+    /** Removes case, separators and the "berth" prefix, where most mistakes occur. */
     private static String plain(final String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").replaceFirst("^berth", "");
     }
 
-    /** Letters to change, to add or to leave out (Levenshtein). */
+    /** Returns the Levenshtein distance. */
     private static int distance(final String a, final String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {

@@ -12,9 +12,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The settings in the lines of a properties file. Read as {@link Properties} does, except where
- * that would lose what a person meant: Windows paths keep their backslashes, and a backslash at the
- * end of a line does not swallow the setting in the next.
+ * Parses a properties file like {@link Properties}, but forgives two common mistakes: Windows paths
+ * keep their backslashes, and a trailing backslash does not swallow the next line's setting.
  */
 public final class SettingsFile {
     private static final Pattern SETTING = Pattern.compile("\\s*berth\\.[\\w.]+\\s*[=:].*");
@@ -24,7 +23,7 @@ public final class SettingsFile {
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    /** A value and the number of its line, from 1. */
+    /** A value and its line number, counted from 1. */
     record Entry(String value, int line) {}
 
     SettingsFile(final List<String> lines) {
@@ -42,17 +41,13 @@ public final class SettingsFile {
         }
     }
 
-    /**
-     * What a file of {@code name = value} lines means, in its order.
-     *
-     * @param warnings hears what may not do what was meant.
-     */
+    /** Reads a file of {@code name = value} lines in order, and reports suspicious lines. */
     public static Map<String, String> read(final Path path, final Consumer<String> warnings)
             throws IOException {
         return read(TextFile.lines(path, 1 << 20), warnings);
     }
 
-    /** As {@link #read(Path, Consumer)}, for lines that have been read already. */
+    /** Like {@link #read(Path, Consumer)}, for lines that have been read already. */
     public static Map<String, String> read(
             final List<String> lines, final Consumer<String> warnings) {
         final SettingsFile file = new SettingsFile(lines);
@@ -63,12 +58,12 @@ public final class SettingsFile {
         return values;
     }
 
-    /** By key, in the order of the file. */
+    /** Returns the entries by key, in file order. */
     Map<String, Entry> entries() {
         return entries;
     }
 
-    /** What may not do what was meant, a line each. */
+    /** Returns one warning for each setting that a later line overrides. */
     List<String> warnings() {
         return warnings;
     }
@@ -109,7 +104,7 @@ public final class SettingsFile {
         return SETTING.matcher(line).matches();
     }
 
-    /** Whether its last backslash is not itself escaped. */
+    /** Whether the text ends with an unescaped backslash. */
     private static boolean endsOpen(final CharSequence text) {
         int backslashes = 0;
         while (backslashes < text.length()

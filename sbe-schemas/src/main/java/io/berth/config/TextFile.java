@@ -10,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Reads small text files as people and their editors save them: in UTF-8 or UTF-16, with or without
- * a byte order mark, with the line ends of any system.
- */
+/** Reads small text files in UTF-8 or UTF-16, with any line endings and an optional BOM. */
 public final class TextFile {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
     private static final int PROBE = 256;
@@ -21,10 +18,8 @@ public final class TextFile {
     private TextFile() {}
 
     /**
-     * The lines of a file.
-     *
-     * @throws MalformedInputException when it is no text in one of these encodings.
-     * @throws IOException when it can't be read, or is longer than allowed.
+     * @throws MalformedInputException if the file is not UTF-8 or UTF-16 text.
+     * @throws IOException if the file cannot be read or is too long.
      */
     public static List<String> lines(final Path path, final int mostBytes) throws IOException {
         if (Files.size(path) > mostBytes) {
@@ -42,7 +37,7 @@ public final class TextFile {
         return (isMarked ? text.substring(1) : text).lines().toList();
     }
 
-    /** By its mark, or by the zeros that plain letters have in UTF-16. */
+    /** Detects the encoding from the byte order mark, or from the zero bytes of ASCII in UTF-16. */
     private static Charset encoding(final byte[] bytes) {
         int evenZeros = 0;
         int oddZeros = 0;

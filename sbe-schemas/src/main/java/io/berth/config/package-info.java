@@ -1,2 +1,2 @@
-/** How every process of Berth reads its properties file, environment and system properties. */
+/** Configuration from properties files, environment variables and system properties. */
 package io.berth.config;

@@ -8,15 +8,14 @@ import java.util.TreeSet;
 /**
  * One cell of a state × event table: {@code next; outputs; +counters}, or {@code n/a: why}.
  *
- * @param next state after the event, {@link #SAME} for no change; empty in a cell that cannot
- *     happen
- * @param outputs what the event causes, in the order written
- * @param counters names without their plus sign
- * @param impossibleBecause why the cell cannot happen; empty in a cell that can
+ * @param next the state after the event, {@link #SAME} if unchanged, or empty if impossible.
+ * @param outputs the effects of the event, in the order written.
+ * @param counters the names of the incremented counters, without their plus sign.
+ * @param impossibleBecause why the event cannot happen in this state, or empty if it can.
  */
 public record ContractCell(
         String next, List<String> outputs, Set<String> counters, String impossibleBecause) {
-    /** Next state of a cell without a change. */
+    /** The value of {@code next} if the state does not change. */
     public static final String SAME = "=";
 
     private static final String IMPOSSIBLE = "n/a:";
@@ -26,12 +25,7 @@ public record ContractCell(
         return !impossibleBecause.isEmpty();
     }
 
-    /**
-     * Reads a cell.
-     *
-     * @throws IllegalArgumentException naming what is wrong, if it is empty or does not follow the
-     *     grammar
-     */
+    /** Parses a table cell. Throws IllegalArgumentException if it is empty or malformed. */
     static ContractCell parse(final String text) {
         if (text.isBlank()) {
             throw new IllegalArgumentException("empty cell");

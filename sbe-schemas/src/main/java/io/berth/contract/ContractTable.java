@@ -4,19 +4,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One table of the contract, as text.
+ * One table of the protocol specification, as text.
  *
- * @param name the name in its marker comment
- * @param rows row headings, in the order written
- * @param columns column headings, in the order written
- * @param cells text by row, then by column; none is missing or blank
+ * @param name the name in the table's marker comment.
+ * @param rows the row headings, in the order written.
+ * @param columns the column headings, in the order written.
+ * @param cells the text by row and then by column; no cell is missing or blank.
  */
 public record ContractTable(
         String name,
         List<String> rows,
         List<String> columns,
         Map<String, Map<String, String>> cells) {
-    /** Text of a cell. */
     public String text(final String row, final String column) {
         final Map<String, String> cellsOfRow = cells.get(row);
         final String text = cellsOfRow == null ? null : cellsOfRow.get(column);
@@ -27,7 +26,7 @@ public record ContractTable(
         return text;
     }
 
-    /** A cell of a state × event table. */
+    /** Returns the parsed cell of a state × event table. */
     public ContractCell cell(final String row, final String column) {
         try {
             return ContractCell.parse(text(row, column));

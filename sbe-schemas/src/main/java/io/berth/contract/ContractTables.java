@@ -26,7 +26,7 @@ public final class ContractTables {
         this.tables = tables;
     }
 
-    /** Reads the contract that was packaged with this build. */
+    /** Loads the tables that were packaged with this build. */
     public static ContractTables load() {
         try (InputStream in = ContractTables.class.getResourceAsStream(RESOURCE)) {
             if (in == null) {
@@ -38,11 +38,7 @@ public final class ContractTables {
         }
     }
 
-    /**
-     * Reads tables out of Markdown text.
-     *
-     * @throws IllegalArgumentException naming the table and what is wrong with it
-     */
+    /** Parses the tables in Markdown text. Throws IllegalArgumentException if one is malformed. */
     public static ContractTables parse(final String markdown) {
         final Map<String, ContractTable> tables = new LinkedHashMap<>();
         final List<String> lines = markdown.lines().toList();
@@ -58,11 +54,7 @@ public final class ContractTables {
         return new ContractTables(tables);
     }
 
-    /**
-     * A table by name.
-     *
-     * @throws IllegalArgumentException if there is none
-     */
+    /** Returns the table with this name, or throws IllegalArgumentException. */
     public ContractTable table(final String name) {
         final ContractTable table = tables.get(name);
         if (table == null) {
@@ -71,7 +63,7 @@ public final class ContractTables {
         return table;
     }
 
-    /** Names of all tables, in the order written. */
+    /** Returns the names of all tables, in the order written. */
     public List<String> names() {
         return List.copyOf(tables.keySet());
     }

@@ -1,2 +1,2 @@
-/** The tables of {@code docs/protocol/tables.md}, for the tests and checkers made from them. */
+/** Reads the tables of {@code docs/protocol/tables.md} for the tests and checkers that use them. */
 package io.berth.contract;

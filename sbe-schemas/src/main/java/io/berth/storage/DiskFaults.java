@@ -6,11 +6,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Tells a full disk from a failing one, and puts the file and the remedy into messages. */
+/** Distinguishes a full disk from a failing one, and adds the file and remedy to messages. */
 public final class DiskFaults {
     private DiskFaults() {}
 
-    /** Whether a write failed for lack of room. Java offers only the text of the error number. */
+    /** Whether a write failed for lack of space. Java exposes only the text of the errno. */
     public static boolean isFull(final IOException failure) {
         final String text =
                 String.valueOf(
@@ -21,7 +21,7 @@ public final class DiskFaults {
         return text.contains("no space left") || text.contains("quota exceeded");
     }
 
-    /** Returns a failure that names its file. The JDK names none when a read or a write fails. */
+    /** Returns an exception that names the file, which the JDK omits for read and write errors. */
     public static IOException naming(final Path file, final IOException failure) {
         if (failure.getClass() != IOException.class) {
             return failure;

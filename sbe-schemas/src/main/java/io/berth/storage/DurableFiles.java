@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * File operations whose result is on the disk when they return. Content is always synced before it
- * gets its name, so a power loss leaves either the old file or the whole new one.
+ * File operations that are durable when they return. Content is always synced before it is renamed
+ * into place, so a power loss leaves either the old file or the complete new one.
  */
 public final class DurableFiles {
     private static final int CHUNK = 64 << 10;
@@ -39,9 +39,9 @@ public final class DurableFiles {
     }
 
     /**
-     * Creates or replaces a file. An existing file keeps its owner and permissions, and a symbolic
-     * link to it stays. A file that cannot be replaced, such as a mount of its own or one in a
-     * read-only directory, is overwritten in place.
+     * Creates or replaces a file, keeping its owner, its permissions and any symbolic link to it. A
+     * file that cannot be replaced, such as a bind mount or a file in a read-only directory, is
+     * overwritten in place.
      */
     public static void write(final Path file, final byte[] content) throws IOException {
         final boolean exists = Files.exists(file);
@@ -81,7 +81,7 @@ public final class DurableFiles {
         }
     }
 
-    /** The file grows before its content changes, so that a full disk leaves it as it was. */
+    /** Overwrites in place, growing the file first so that a full disk leaves it unchanged. */
     private static void overwrite(final Path file, final byte[] content) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             final int shared = (int) Math.min(channel.size(), content.length);
@@ -98,10 +98,10 @@ public final class DurableFiles {
     }
 
     /**
-     * Writes a part of a file again, unchanged. After a failed sync, Linux keeps the pages in its
-     * cache but counts them as written, so only this makes the next sync cover them.
+     * Rewrites a byte range with its current content. After a failed sync, Linux keeps the pages
+     * cached but marks them clean, so the next sync covers them only after a rewrite.
      *
-     * @param to may lie beyond the end of the file.
+     * @param to the exclusive end, which may lie beyond the end of the file.
      */
     public static void rewrite(final Path file, final long from, final long to) throws IOException {
         try (FileChannel channel =
@@ -118,7 +118,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Writes the remaining bytes of a buffer whose index 0 belongs at this offset. */
+    /** Writes the buffer's remaining bytes; {@code offset} is the file position of its index 0. */
     private static void writeAt(
             final FileChannel channel, final ByteBuffer bytes, final long offset)
             throws IOException {
@@ -127,7 +127,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Returns whether the draft could be created with the owner of the original. */
+    /** Copies the file with its attributes. Returns false if that cannot preserve the owner. */
     private static boolean copyAttributes(final Path original, final Path draft)
             throws IOException {
         if (!Files.isRegularFile(original) || !Files.isWritable(original.getParent())) {
@@ -137,7 +137,7 @@ public final class DurableFiles {
         return Files.getOwner(draft).equals(Files.getOwner(original));
     }
 
-    /** Syncs a file or a whole directory tree, and then gives it its new name in one step. */
+    /** Syncs a file or a whole directory tree, and then renames it atomically. */
     public static void rename(final Path from, final Path to) throws IOException {
         syncTree(from);
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
@@ -164,10 +164,10 @@ public final class DurableFiles {
     }
 
     /**
-     * Syncs the content of a file, or the names in a directory.
+     * Syncs the content of a file, or the entries of a directory.
      *
-     * @throws SyncFailedException if the disk has not taken them. A second sync may then succeed
-     *     without writing anything; see {@link #rewrite}.
+     * @throws SyncFailedException if the write failed. A second sync may then succeed without
+     *     writing anything; see {@link #rewrite}.
      */
     public static void sync(final Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path)) {
