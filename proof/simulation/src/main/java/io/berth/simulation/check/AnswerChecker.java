@@ -15,12 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What the log answered to each request: the same request gets the same answer, and an end is the
- * last one.
- */
+/** Checks that a retried request gets the same response, and that a request's outcome is final. */
 final class AnswerChecker {
-    /** Rejections of a message, which say nothing of the request itself. */
+    /** Reasons that reject a single message and do not decide the outcome of the request. */
     private static final Set<RejectReason> OF_MESSAGE =
             EnumSet.of(
                     RejectReason.ID_REUSED,
@@ -32,12 +29,12 @@ final class AnswerChecker {
                     RejectReason.INTERNAL,
                     RejectReason.UNKNOWN_CLIENT);
 
-    /** Ends that only a worker gives. */
+    /** Outcomes that only a worker's event can cause. */
     private static final Set<InvocationState> OF_WORKERS =
             EnumSet.of(
                     InvocationState.COMPLETED, InvocationState.FAILED, InvocationState.TIMED_OUT);
 
-    /** What the last word of a worker leaves open. */
+    /** The two outcomes that are possible after a worker reports the end of a booking. */
     private static final String OF_BOOKING = "COMPLETED or CANCELLED";
 
     private static final class Answers {
@@ -47,15 +44,15 @@ final class AnswerChecker {
         private InvocationState end;
         private String endText;
 
-        /** How a booking ended, as it was told first. */
+        /** The first {@code bookingOver} message for the request, or null. */
         private Call over;
     }
 
     private final Map<RequestKey, Answers> answers = new HashMap<>();
 
     /**
-     * How the request ended in the log. OPEN where the log has had it and told nobody how it ended:
-     * a newer request took its place, or its client was gone.
+     * Returns the request's outcome in the Raft log. OPEN also covers a request whose outcome was
+     * never sent, because a newer request replaced it or its client was gone.
      */
     LoggedEnd endOf(final RequestKey request) {
         final Answers known = answers.get(request);
@@ -65,7 +62,7 @@ final class AnswerChecker {
         return known.end == null ? LoggedEnd.OPEN : LoggedEnd.valueOf(known.end.name());
     }
 
-    /** The invocation that the request made, 0: none is known. */
+    /** Returns the ID of the invocation that the request created, or 0 if none is known. */
     long invocationOf(final RequestKey request) {
         final Answers known = answers.get(request);
         return known == null ? 0 : known.invocationId;
@@ -110,7 +107,7 @@ final class AnswerChecker {
         }
     }
 
-    /** An end by an event of a worker is not always told; the log has it all the same. */
+    /** Records outcomes from worker events, since not all of them are sent to the client. */
     private void takeEnds(final Step step) {
         final List<Call> entry = step.entry();
         final long applied = KnownFleet.lastEventApplied(step);
@@ -159,7 +156,7 @@ final class AnswerChecker {
         if (token < known.token) {
             throw new CheckFailure("an older placement after token " + known.token + ": " + output);
         }
-        // The load of the worker is as of each answer, and no part of the placement.
+        // The worker's load may change between responses and is not part of the placement.
         final Call placement =
                 essenceOf(output).with("cpuShare", 0).with("availableCpu", 0).with("cpuDemand", 0L);
         if (token == known.token && !placement.equals(known.placement)) {
@@ -173,7 +170,7 @@ final class AnswerChecker {
         known.placement = placement;
     }
 
-    /** A repeated answer may go to another session, and at a higher feature level. */
+    /** Clears the session and feature level, which may differ in a repeated response. */
     private static Call essenceOf(final Call output) {
         return output.with("sessionId", 0L).with("level", 0);
     }
@@ -199,7 +196,7 @@ final class AnswerChecker {
         end(RequestKey.of(output), output.number("invocationId"), end, end.name());
     }
 
-    /** Always the same; the last run is not known of what was lost, and of nothing else. */
+    /** Checks that the message never changes and lacks the last run only if the outcome is LOST. */
     private void onBookingOver(final Call output) {
         final RequestKey request = RequestKey.of(output);
         final InvocationState end = output.argument("end");

@@ -13,23 +13,24 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Bookings, by what their workers did: the log names the last run that really began, and nobody who
- * has no slot of a function waits for long beside a booking of it that goes on (rules 47 and 48).
+ * Checks bookings against what workers did: the Raft log names the last run that really started,
+ * and a client without a slot does not wait long while a booking of the same function continues
+ * (rules 47 and 48).
  */
 final class BookingChecker {
-    /** A recall takes a turn and the rest of a run; the next one does not wait for it. */
+    /** The longest allowed wait. Recalls overlap; each takes a turn plus the rest of a run. */
     private static final long PATIENCE_NS = 10 * SECOND;
 
     private final KnownLimits limits;
     private final WorkerEventChecker workerEvents;
 
-    /** Since when an invocation waits, by its id. */
+    /** The time since which each invocation has been queued, by invocation ID. */
     private final Map<Long, Long> waitingNs = new HashMap<>();
 
-    /** Since when a worker takes new calls, by its id. */
+    /** The time since which each worker has been active, by worker ID. */
     private final Map<Long, Long> activeNs = new HashMap<>();
 
-    /** When a slot was granted, by its token. */
+    /** The time at which each slot was granted, by token. */
     private final Map<Long, Long> grantedNs = new HashMap<>();
 
     private StateView state = StateView.EMPTY;
@@ -76,7 +77,7 @@ final class BookingChecker {
         return worker != null && worker.isActive();
     }
 
-    /** One more run begins under a booking. */
+    /** Checks that a further run under a booking does not starve a queued invocation. */
     void onBegin(final SandboxRun run) {
         final HeldSlot slot = state.held().get(run.token);
         if (run.number < 2 || slot == null || !activeNs.containsKey(slot.workerId())) {
@@ -111,7 +112,7 @@ final class BookingChecker {
         return false;
     }
 
-    /** One slot less would be enough for the limits, and it is the turn of its tenant. */
+    /** Returns whether one freed slot would satisfy all limits and it is the tenant's turn. */
     private boolean wouldBeServed(final OpenInvocation waiting) {
         final KnownLimits.Function function = limits.function(waiting.functionId());
         final String tenant = function.settings().tenant();

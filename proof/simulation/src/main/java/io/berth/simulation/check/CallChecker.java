@@ -21,16 +21,14 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
-/** What callers were told: each call ends once, in time, and its end is true. */
+/** Checks that each call ends exactly once, in time, and with a truthful outcome. */
 public final class CallChecker {
     private static final EndsTable ENDS = EndsTable.load();
 
-    /** A call may end this much after its deadline, for the turn in which its client sees it. */
+    /** How long after its deadline a call may end, to allow for the client's polling. */
     private static final long SLACK_NS = SECOND;
 
-    /**
-     * @param run number under a booking, 0: it was not under one.
-     */
+    /** An outcome reported to a caller; {@code run} is the booked run number, or 0. */
     private record Told(
             SimulatedCall call, RequestKey request, long run, ClientEnd end, EndReason reason) {}
 
@@ -39,7 +37,7 @@ public final class CallChecker {
     private final Map<Long, SimulatedCall> calls = new LinkedHashMap<>();
     private final List<Told> told = new ArrayList<>();
 
-    /** By invocation, the call that began last for it: a request may serve another than its own. */
+    /** The call last started for each invocation ID. A request may serve a different call. */
     private final Map<Long, Long> served = new HashMap<>();
 
     CallChecker(final LongSupplier nowNs, final AnswerChecker answers) {
@@ -51,17 +49,16 @@ public final class CallChecker {
         return calls.size();
     }
 
-    /** Calls that ended in this way. */
+    /** Returns the number of calls with the given outcome. */
     public long count(final ClientEnd end) {
         return calls.values().stream().filter(call -> call.end == end).count();
     }
 
-    /** A caller asks for something. */
     public void onCall(final SimulatedCall call) {
         calls.put(call.number, call);
     }
 
-    /** The function begins for a call. */
+    /** Checks that the function may start for the run's call. */
     void onBegin(final SandboxRun run) {
         final SimulatedCall call = find(run.callNumber);
         served.put(run.invocationId, run.callNumber);
@@ -76,7 +73,6 @@ public final class CallChecker {
         }
     }
 
-    /** The call with this number. */
     public SimulatedCall find(final long number) {
         final SimulatedCall call = calls.get(number);
         if (call == null) {
@@ -85,12 +81,11 @@ public final class CallChecker {
         return call;
     }
 
-    /** Those that have not ended. */
     public List<SimulatedCall> open() {
         return calls.values().stream().filter(SimulatedCall::isOpen).toList();
     }
 
-    /** A caller is told how its call ended. */
+    /** Checks the outcome that is reported to a caller. */
     public void onEnded(final SimulatedCall call, final CallOutcome outcome) {
         if (call.end != null) {
             throw new CheckFailure(call + " ends twice: " + call.end + " and " + outcome.end());
@@ -102,7 +97,7 @@ public final class CallChecker {
         call.reason = outcome.reason();
         checkInTime(call);
         checkTrue(call, outcome);
-        // The table speaks of the last request; UNKNOWN may come from an earlier one that was lost.
+        // The outcome table covers the last request; UNKNOWN may stem from an earlier attempt.
         final boolean ofEarlier = call.end == ClientEnd.UNKNOWN && outcome.attempts() > 1;
         if (outcome.sequence() != 0 && !ofEarlier) {
             told.add(
@@ -147,7 +142,7 @@ public final class CallChecker {
         }
     }
 
-    /** Calls still open after their deadline. */
+    /** Fails if a call is still open after its deadline. */
     public void checkNoneOverdue() {
         for (final SimulatedCall call : calls.values()) {
             if (call.isOpen() && nowNs.getAsLong() > call.dueNs + SLACK_NS) {
@@ -160,12 +155,12 @@ public final class CallChecker {
         }
     }
 
-    /** At the very end: what callers were told against what the log has. */
+    /** Compares the reported outcomes with those in the Raft log. Call at the end of a run. */
     public void checkAgainstLog() {
         for (final Told one : told) {
             final Long other = served.get(answers.invocationOf(one.request));
             if (one.run > 0 || other != null && other != one.call.number) {
-                continue; // how a booking ended is no word of its runs, nor of who gave it up
+                continue; // A booking's outcome does not apply to its individual calls.
             }
             final LoggedEnd logged = answers.endOf(one.request);
             final ClientEndKind end = kindOf(one);

@@ -12,9 +12,9 @@ import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 /**
- * What must hold in every world, simulated or explored: slots have one holder and are let go by an
- * event of its worker, limits hold, the log gives one answer to each request, and callers are told
- * the truth. {@link Checker} asks for more.
+ * The checks shared by the simulation and the explorer: a slot has one holder and is released by
+ * its worker's event, limits hold, each request gets consistent responses, and callers get truthful
+ * outcomes. {@link Checker} adds further checks.
  */
 public final class CellChecker {
     final KnownLimits limits = new KnownLimits();
@@ -24,19 +24,16 @@ public final class CellChecker {
     final AnswerChecker answers = new AnswerChecker();
     final CallChecker calls;
 
-    /**
-     * @param nowNs true time.
-     */
+    /** Creates a checker; {@code nowNs} supplies the global simulation time. */
     public CellChecker(final LongSupplier nowNs) {
         calls = new CallChecker(nowNs, answers);
     }
 
-    /** What callers asked for and were told. */
     public CallChecker calls() {
         return calls;
     }
 
-    /** An entry of the log. @param outputs what the state machine said to it. */
+    /** Checks a Raft log entry and the outputs that the state machine produced for it. */
     public void onEntry(
             final List<Call> entry,
             final List<Call> outputs,
@@ -50,10 +47,10 @@ public final class CellChecker {
     }
 
     /**
-     * What a worker runs was granted, and its slot not let go.
+     * Checks that every run on the worker still holds its slot.
      *
-     * @param mayStandStill whether the process may do nothing for a while: then what runs there can
-     *     outlast its time limit, after which the slot of a lost worker is let go.
+     * @param mayStandStill whether the worker may stall. Its runs can then outlast their timeout,
+     *     after which the slots of a lost worker are released.
      */
     public void checkWhatRuns(final RunningWorker worker, final boolean mayStandStill) {
         for (final SandboxRun run : worker.runs()) {
@@ -67,14 +64,14 @@ public final class CellChecker {
         }
     }
 
-    /** A worker begins what its slot was granted for. */
+    /** Checks that a starting run matches the grant of its slot. */
     public void onBegin(final RunningWorker worker, final SandboxRun run) {
         held.checkBegin(worker, run);
         workerEvents.onBegin(worker, run);
         calls.onBegin(run);
     }
 
-    /** A worker says something to the balancer, perhaps again. */
+    /** Checks the events in a worker's message to the balancer, which may be a retransmission. */
     public void onSaid(final RunningWorker worker, final DirectBuffer message) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         if (header.wrap(message, 0).templateId() != WorkerEventsDecoder.TEMPLATE_ID) {

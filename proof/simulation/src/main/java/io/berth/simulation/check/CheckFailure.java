@@ -1,6 +1,6 @@
 package io.berth.simulation.check;
 
-/** Something that must never happen has happened. */
+/** Thrown when a checker detects a violated invariant. */
 public final class CheckFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

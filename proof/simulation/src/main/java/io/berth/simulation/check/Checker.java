@@ -25,10 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 
-/**
- * Stands outside the heart and sees everything: every entry, every output, every act of a worker,
- * every end.
- */
+/** Runs all checkers. Observes every entry, state machine output, worker action and outcome. */
 public final class Checker implements EntryObserver {
     private final World world;
     private final CellChecker cell;
@@ -75,7 +72,7 @@ public final class Checker implements EntryObserver {
         return cell.calls();
     }
 
-    /** The state after the last entry. */
+    /** Returns the state after the last entry. */
     public StateView state() {
         return state;
     }
@@ -84,12 +81,12 @@ public final class Checker implements EntryObserver {
         return entries;
     }
 
-    /** What is provisioned and not there although there is room, or null. */
+    /** Describes provisioned sandboxes that are missing despite free capacity, or returns null. */
     public String missing() {
         return restored == null ? keep.missing(state) : null;
     }
 
-    /** What the balancer has wrong about the CPUs of an idle worker, or null. */
+    /** Describes an error in the balancer's view of an idle worker's load, or returns null. */
     public String loadError() {
         return load.lastingError(state);
     }
@@ -98,20 +95,20 @@ public final class Checker implements EntryObserver {
         return cell.workerEvents.begunCount();
     }
 
-    /** Runs under bookings that had begun one before. */
+    /** Returns the number of runs under bookings, except the first run of each booking. */
     public long booked() {
         return cell.workerEvents.bookedCount();
     }
 
-    /** From now on entries are not checked: the log is no longer the one that was seen. */
+    /** Stops checking entries, because the Raft log has diverged from what the checkers saw. */
     public void ignoreTheLog() {
         ignoresTheLog = true;
     }
 
     /**
-     * The state went back and is to go on under this epoch: ids and what is held are others. From
-     * here on what holds over all lives is checked, and what workers and callers see; the checkers
-     * of the log, which know the ids of the first life, are left out.
+     * Switches to the checks for a cluster that was restored and will continue in {@code epoch}.
+     * Only {@link RestoreChecker} and the checks of workers and callers remain active, because the
+     * other checkers depend on IDs from before the restore.
      */
     public void restored(final int epoch) {
         final Set<Long> former = restored == null ? placedTokens : restored.allTokens();
@@ -120,7 +117,6 @@ public final class Checker implements EntryObserver {
         world.history.restored();
     }
 
-    /** Whether the state ever went back. */
     public boolean wasRestored() {
         return restored != null;
     }
@@ -141,7 +137,7 @@ public final class Checker implements EntryObserver {
         check(() -> onStep(step, outputs, view));
     }
 
-    /** A checker that is not asked says nothing, whatever it thinks. */
+    /** Runs the checkers, and ignores their failures if only the history is to be checked. */
     private void check(final Runnable checkers) {
         if (!world.tampering.asksOnlyTheHistory()) {
             checkers.run();
@@ -150,7 +146,7 @@ public final class Checker implements EntryObserver {
         try {
             checkers.run();
         } catch (final RuntimeException ignored) {
-            // the history alone is to find it
+            // The history checker must find the violation on its own.
         }
     }
 
@@ -192,7 +188,7 @@ public final class Checker implements EntryObserver {
         }
     }
 
-    /** What leaves the log is not there any more, and is not about to be started. */
+    /** Checks that a sandbox removed from the state neither exists nor is about to start. */
     private void checkForgotten(final Step step) {
         for (final Call start : step.said("startSandbox")) {
             startCommands.put(start.number("sandboxId"), start.number("commandNumber"));
@@ -224,17 +220,17 @@ public final class Checker implements EntryObserver {
         }
     }
 
-    /** What runs is what was granted: limits hold for what really runs, too. */
+    /** Checks that every actual run holds a slot, so that the limits apply to actual runs too. */
     private void checkWhatRuns() {
         for (final SimulatedWorker worker : world.workers) {
-            // What began at one that another has followed may go on; it can begin nothing more.
+            // A replaced worker may continue its existing runs, but cannot start new ones.
             if (worker.isRunning() && !worker.isRetired()) {
                 cell.checkWhatRuns(worker, true);
             }
         }
     }
 
-    /** A placement names a sandbox that its worker has, unless that worker is gone or is going. */
+    /** Checks that a placement's sandbox is ready, unless its worker is gone or stopping. */
     private void checkSandboxIsReal(final Call placed) {
         final String endpoint = placed.argument("workerEndpoint");
         final SimulatedWorker worker = world.workerAt(endpoint);
@@ -250,7 +246,7 @@ public final class Checker implements EntryObserver {
         }
     }
 
-    /** Sandboxes of a former version serve no new invocation; its client may hear of it later. */
+    /** Checks at the grant, which the client may see later, that the sandbox is not outdated. */
     private void checkVersion(final HeldSlot granted, final Step step) {
         final LiveSandbox sandbox = step.after().sandboxes().get(granted.sandboxId());
         if (sandbox == null || step.is("createFunction")) {
@@ -290,7 +286,7 @@ public final class Checker implements EntryObserver {
         cell.calls.onBegin(run);
     }
 
-    /** A call runs what it has named; by an alias, any version of that function. */
+    /** Checks that a call runs the named function; an alias may lead to any of its versions. */
     private void checkFunction(final SandboxRun run) {
         final String named = cell.calls.find(run.callNumber).function;
         final String[] parts = named.split(":");

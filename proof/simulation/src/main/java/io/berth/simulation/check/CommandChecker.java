@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The numbered commands to a worker (rule 19): a number always means the same, and they are sent
- * again from where the worker is.
+ * Checks the numbered commands to workers (rule 19): a number always denotes the same command, and
+ * retransmission resumes after the last command that the worker applied.
  */
 final class CommandChecker {
     private static final Set<String> COMMANDS =
@@ -20,7 +20,7 @@ final class CommandChecker {
                     "recallBooking",
                     "keepBooking");
 
-    /** What one incarnation was told. */
+    /** The commands sent to one worker incarnation. */
     private static final class Stream {
         private final Map<Long, String> commands = new HashMap<>();
         private long newestCommand;
@@ -66,7 +66,7 @@ final class CommandChecker {
         return command.name() + " sandbox " + command.number("sandboxId") + token;
     }
 
-    /** The worker has said what it has applied: what comes next is sent. */
+    /** Checks that a resync retransmits the first command that the worker has not applied. */
     private void checkSentAgain(final Call asked, final Step step) {
         final long next = asked.number("lastCommandApplied") + 1;
         final Long workerId = workerOf(step);

@@ -8,10 +8,10 @@ import io.berth.simulation.view.StateView;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Nothing waits for what is there, by the limits that operators were told: at rest no invocation
- * waits while a sandbox of its function is idle and every limit leaves a slot, unless it waits for
- * CPU, which the twin and {@link LoadChecker} judge. What the state machine says of itself is a
- * check of its own.
+ * Checks work conservation: when the state machine has no pending work, no invocation waits while
+ * its function has an idle sandbox and all configured limits allow a slot. Waits for CPU are
+ * exempt; the reference model and {@link LoadChecker} check them. This check is independent of the
+ * state machine's own.
  */
 public final class ConservationChecker {
     private final KnownLimits limits;
@@ -26,7 +26,7 @@ public final class ConservationChecker {
         if (!step.before().isAtRest() || !step.after().isAtRest()) {
             return;
         }
-        // The answer is the same for all that wait for one function.
+        // The result is the same for all queued invocations of a function, so check only one.
         final LongHashSet asked = new LongHashSet();
         for (final OpenInvocation one : step.after().open().values()) {
             final OpenInvocation before = step.before().open().get(one.invocationId());

@@ -16,7 +16,7 @@ import io.berth.simulation.view.StateView;
 import io.berth.simulation.workload.Workload;
 import java.util.List;
 
-/** What operators are shown is what there is. */
+/** Checks that responses to operator queries match the actual state. */
 final class DescriptionChecker {
     private final KnownLimits limits;
     private final KnownFleet fleet;
@@ -68,13 +68,13 @@ final class DescriptionChecker {
         }
     }
 
-    /** Sweeps under way may still be counting what is on a worker that is back. */
+    /** Checks the provisioned counts. Call only when no sweep, which changes them, is pending. */
     private void checkProvisioned(
             final FunctionDescription shown, final KnownLimits.Function function, final Step step) {
         final int n = function.provisioned();
         final long before = fleet.allocated(step.before(), function);
         final long after = fleet.allocated(step.after(), function);
-        // A deadline may take sandboxes before the page is written, which starts then replace.
+        // In this entry, a deadline may remove sandboxes before the query, and starts replace them.
         final long starts =
                 step.outputs().stream()
                         .filter(
@@ -94,7 +94,7 @@ final class DescriptionChecker {
                 shown);
     }
 
-    /** Labels are a set: their order is not kept. */
+    /** Compares two settings, ignoring the order of their labels. */
     private static boolean isSame(final FunctionSettings one, final FunctionSettings other) {
         return KnownFleet.labels(one.labels()).equals(KnownFleet.labels(other.labels()))
                 && Workload.with(one, one.provisionedConcurrency(), one.scaleUpSize(), "")

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Between tenants that are backlogged: over any interval in which two of them stay so, what they
- * were served by weight differs by no more than the contract allows. Who waits for room and what
- * was served is what the state machine shows; weights and quantum are those that operators gave.
+ * Checks fairness: while two tenants both wait for capacity, their service divided by weight
+ * differs by at most the specified bound. Backlog and service come from the state machine; weights
+ * and quantum come from operator commands.
  *
- * <p>Only of use where nothing but room is short.
+ * <p>Valid only if worker capacity is the sole bottleneck.
  */
 final class FairnessChecker {
-    /** The rounds at the ends of an interval. */
+    /** The number of incomplete scheduling rounds in an interval: one at each end. */
     private static final int ROUNDS = 2;
 
-    /** Two tenants that have been backlogged together for a while. */
+    /** The range of the service difference between two tenants while both are backlogged. */
     private static final class Span {
         private double least;
         private double most;
@@ -51,8 +51,8 @@ final class FairnessChecker {
     }
 
     /**
-     * Whether a round has passed in which the tenant could not use what it had left, as no worker
-     * could make room for it, or it waited for something else meanwhile: an interval ends there.
+     * Returns whether the tenant forfeited credit, because no worker could free capacity for it or
+     * it waited for something else. That ends the measured interval.
      */
     private boolean hasPassed(final Map<String, LiveTenant> before, final LiveTenant now) {
         final LiveTenant then = before.get(now.name());
@@ -99,7 +99,7 @@ final class FairnessChecker {
         return (double) tenant.servedMb() / limits.tenant(tenant.name()).weight();
     }
 
-    /** A quantum and a largest cost of each, for each of the rounds at the ends. */
+    /** Returns the allowed difference: per round, a quantum plus each tenant's largest cost. */
     private double bound(final String one, final String other) {
         double largest = 0;
         for (final KnownLimits.Function function : limits.functions()) {

@@ -11,9 +11,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What is provisioned is there, and stays. */
+/** Checks that provisioned sandboxes are started and kept. */
 final class KeepAliveChecker {
-    /** Entries by which a worker may end a sandbox that the log has idle. */
+    /** Worker messages that may stop a sandbox that the state machine considers idle. */
     private static final Set<String> OF_WORKERS =
             Set.of("workerHello", "beginWorkerReport", "endWorkerReport", "workerGoodbye");
 
@@ -37,7 +37,7 @@ final class KeepAliveChecker {
         noteStarting(step);
     }
 
-    /** Keep-alive and eviction leave a function what is provisioned. */
+    /** Checks that keep-alive expiry and eviction preserve the provisioned concurrency. */
     private void onStop(final Call stop, final Step step) {
         final LiveSandbox sandbox = step.before().sandboxes().get(stop.number("sandboxId"));
         if (sandbox == null
@@ -80,7 +80,7 @@ final class KeepAliveChecker {
         }
     }
 
-    /** What is due is done before the events of an entry, which may end others of the function. */
+    /** Counts sandboxes ended by the entry's events, which are applied after due stops. */
     private static int endedByEvents(final KnownLimits.Function function, final Step step) {
         int ended = 0;
         for (final LiveSandbox sandbox : step.before().sandboxes().values()) {
@@ -97,8 +97,8 @@ final class KeepAliveChecker {
     }
 
     /**
-     * A tick that comes late has several deadlines due: a start that hangs counts until its own
-     * deadline is run, which may come after that of an idle one.
+     * Counts starts that timed out in this entry. A late tick processes several deadlines, so a
+     * hung start may still have counted when an idle sandbox was stopped.
      */
     private int endedByTimeout(final KnownLimits.Function function, final Step step) {
         int ended = 0;
@@ -127,7 +127,7 @@ final class KeepAliveChecker {
         return false;
     }
 
-    /** Functions with fewer sandboxes than are provisioned although a worker has room for one. */
+    /** Describes a function that lacks provisioned sandboxes despite capacity, or returns null. */
     String missing(final StateView state) {
         for (final KnownLimits.Function function : limits.functions()) {
             final int allocated = fleet.allocated(state, function);

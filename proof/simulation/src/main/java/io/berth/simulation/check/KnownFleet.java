@@ -10,28 +10,24 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Which workers operators have taken out of use, and what each worker said of itself. */
+/** Tracks which workers operators have drained, and what each worker reported about itself. */
 public final class KnownFleet {
     private static final int ENTRIES_OF_A_SWEEP = 64;
 
-    /**
-     * What a worker said at its Hello.
-     *
-     * @param labels that it carries.
-     */
+    /** The name and labels from a worker's Hello. */
     private record Shape(String name, Set<String> labels) {}
 
     private final Map<Long, Shape> shapes = new HashMap<>();
 
-    /** Incarnations that were drained, by name. */
+    /** The drained incarnation of each worker, by worker name. */
     private final Map<String, Long> drained = new HashMap<>();
 
     private final Set<Integer> evacuated = new HashSet<>();
 
-    /** Incarnations that a newer one has followed, that said goodbye or were forgotten. */
+    /** Incarnations that were replaced, sent Goodbye or were forgotten by an operator. */
     private final Set<Long> over = new HashSet<>();
 
-    /** For how many entries more the last report of an incarnation may be judged. */
+    /** By incarnation, for how many more entries its last report may still be processed. */
     private final Map<Long, Integer> reported = new HashMap<>();
 
     private final Set<Long> saidDraining = new HashSet<>();
@@ -94,7 +90,7 @@ public final class KnownFleet {
         return labels(hello.<String>argument("labels"));
     }
 
-    /** The labels of a list that is separated by commas. */
+    /** Parses a comma-separated list of labels. */
     static Set<String> labels(final String list) {
         return list.isEmpty() ? Set.of() : Set.of(list.split(","));
     }
@@ -113,7 +109,7 @@ public final class KnownFleet {
         }
     }
 
-    /** 0 where the events were not taken at all. */
+    /** Returns the last event number that the step acknowledges, or 0 if it sends no ack. */
     static long lastEventApplied(final Step step) {
         for (final Call ack : step.said("workerAck")) {
             if (ack.number("workerId") == step.command().number("workerId")
@@ -136,12 +132,12 @@ public final class KnownFleet {
         }
     }
 
-    /** True if a newer incarnation has followed this one, or it said goodbye or was forgotten. */
+    /** Returns whether the incarnation was replaced, sent Goodbye or was forgotten. */
     boolean isOver(final long incarnation) {
         return over.contains(incarnation);
     }
 
-    /** True if this entry, or one shortly before, is its report; sweeps take some entries. */
+    /** Returns whether the incarnation reported recently; a report takes entries to process. */
     boolean isReportJudged(final long incarnation) {
         return reported.containsKey(incarnation);
     }
@@ -169,21 +165,19 @@ public final class KnownFleet {
         }
     }
 
-    /** True if an operator has taken it out of use, by its name or by its zone. */
+    /** Returns whether an operator has drained the worker or evacuated its zone. */
     boolean isDrained(final LiveWorker worker) {
         final Long incarnation = drained.get(worker.name());
         return (incarnation != null && incarnation == worker.incarnation())
                 || evacuated.contains(worker.zone());
     }
 
-    /** True unless it is drained or said itself that it takes nothing new. */
+    /** Returns whether the worker is neither drained by an operator nor draining by itself. */
     boolean mayTakeNew(final LiveWorker worker) {
         return worker != null && !isDrained(worker) && !saidDraining.contains(worker.incarnation());
     }
 
-    /**
-     * Sandboxes of this version of the function that start, idle or run on workers that are in use.
-     */
+    /** Counts the function's usable sandboxes of the current version on workers in use. */
     int allocated(final StateView state, final KnownLimits.Function function) {
         int count = 0;
         for (final LiveSandbox sandbox : state.sandboxes().values()) {
@@ -203,19 +197,18 @@ public final class KnownFleet {
         return worker.isInUse() && mayTakeNew(worker);
     }
 
-    /** True if the worker carries all these labels. */
+    /** Returns whether the worker has all the given labels. */
     boolean carries(final LiveWorker worker, final String labels) {
         final Shape shape = shapes.get(worker.incarnation());
         return shape != null && shape.labels.containsAll(labels(labels));
     }
 
-    /** The labels that a worker said it carries. */
     Set<String> labelsOf(final LiveWorker worker) {
         final Shape shape = shapes.get(worker.incarnation());
         return shape == null ? Set.of() : shape.labels;
     }
 
-    /** Bit z: zone z is evacuated. */
+    /** Returns a bit mask in which bit z is set if zone z is evacuated. */
     long evacuatedZones() {
         long zones = 0;
         for (final int zone : evacuated) {
@@ -224,7 +217,7 @@ public final class KnownFleet {
         return zones;
     }
 
-    /** Why a worker takes nothing new, for the reader of a failure. */
+    /** Explains, for a failure message, why a worker accepts no new calls. */
     String describe(final LiveWorker worker) {
         return worker == null
                 ? "gone"

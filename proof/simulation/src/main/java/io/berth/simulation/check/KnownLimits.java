@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What operators were told is in force: functions, limits and the policy (rule 38). */
+/** Tracks the functions, limits and policy that were confirmed to operators (rule 38). */
 public final class KnownLimits {
-    /** One function as it is, or was when it was deleted. */
+    /** A function's current settings, or its last settings if it was deleted. */
     static final class Function {
-        /** Of a published version: 0 until the state machine has named it. */
+        /** The function ID. For a published version it is 0 until an output reveals it. */
         long id;
 
-        /** Whose reservation it counts against: itself, unless it is a published version. */
+        /** The function whose reservation applies: this one, or the parent of a version. */
         final Function base;
 
         private final KnownVersions versions = new KnownVersions(this);
@@ -38,7 +38,7 @@ public final class KnownLimits {
             base = this;
         }
 
-        /** A version that is published now. */
+        /** Creates a newly published version of {@code base}. */
         Function(final Function base, final FunctionSettings settings) {
             this.base = base;
             set(settings, 1, base.perSandbox);
@@ -71,7 +71,7 @@ public final class KnownLimits {
             return deleted || base.deleted;
         }
 
-        /** True if it has a reservation, which is its cap and its floor. */
+        /** Returns whether the function has reserved concurrency, which is also its limit. */
         boolean isReserved() {
             return !base.deleted
                     && base.settings.reservedConcurrency() != FunctionSettings.NONE_RESERVED;
@@ -81,7 +81,7 @@ public final class KnownLimits {
             return isReserved() && settings.reservedConcurrency() == 0;
         }
 
-        /** Sandboxes to be kept started. */
+        /** Returns the provisioned concurrency, or 0 if the function is deleted. */
         int provisioned() {
             return isDeleted() ? 0 : settings.provisionedConcurrency();
         }
@@ -116,7 +116,7 @@ public final class KnownLimits {
         }
     }
 
-    /** The function before the colon, or null. */
+    /** Returns the function that a {@code name:qualifier} refers to, or null. */
     private Function baseOf(final String qualified) {
         return find(World.tenantOf(qualified), qualified.split(":")[0]);
     }
@@ -205,12 +205,12 @@ public final class KnownLimits {
         return tenant + "/" + name;
     }
 
-    /** The settings of the cell, null before it has some. */
+    /** Returns the cluster settings, or null before the cluster is initialised. */
     CellSettings cell() {
         return cell;
     }
 
-    /** The policy in force, null before the cell is initialised. */
+    /** Returns the current policy, or null before the cluster is initialised. */
     PolicySettings policy() {
         return policy;
     }
@@ -228,18 +228,18 @@ public final class KnownLimits {
         return functions.containsKey(functionId);
     }
 
-    /** The function as it is now, or null. */
+    /** Returns the named function, or null if it does not exist. */
     Function find(final String tenant, final String name) {
         final Long id = ids.get(keyOf(tenant, name));
         return id == null ? null : functions.get(id);
     }
 
-    /** Every function that is not deleted. */
+    /** Returns all functions and published versions that are not deleted. */
     Iterable<Function> functions() {
         return ids.values().stream().flatMap(id -> functions.get(id).versions.live()).toList();
     }
 
-    /** The shortest time limit that any version of the function has had. */
+    /** Returns the shortest timeout that the function has ever had. */
     long shortestTimeoutNs(final long functionId) {
         return function(functionId).shortestTimeoutNs;
     }
@@ -253,7 +253,7 @@ public final class KnownLimits {
         return tenant != null ? tenant : new Tenant(cell.tenantConcurrency(), 1, Long.MAX_VALUE);
     }
 
-    /** Sum of the reservations of the tenant's functions. */
+    /** Returns the total reserved concurrency of the tenant's functions. */
     long reserved(final String tenant) {
         long sum = 0;
         for (final Function function : functions.values()) {
@@ -266,26 +266,26 @@ public final class KnownLimits {
         return sum;
     }
 
-    /** What the tenant's functions without a reservation share. */
+    /** Returns the concurrency that the tenant's functions without a reservation share. */
     long unreserved(final String tenant) {
         return tenant(tenant).concurrencyLimit() - reserved(tenant);
     }
 
-    /** Slots that count against the reservation of the function: those of all its versions. */
+    /** Counts the slots of all versions of the function, which share its reservation. */
     long inFlight(final Function function, final StateView state) {
         return state.held().values().stream()
                 .filter(slot -> function(slot.functionId()).base == function.base)
                 .count();
     }
 
-    /** Slots held by the tenant's functions. */
+    /** Counts the slots held by the tenant's functions. */
     long inFlight(final String tenant, final StateView state) {
         return state.held().values().stream()
                 .filter(slot -> tenantOf(slot.functionId()).equals(tenant))
                 .count();
     }
 
-    /** Slots held by the tenant's functions that have no reservation. */
+    /** Counts the slots held by the tenant's functions that have no reservation. */
     long unreservedInFlight(final String tenant, final StateView state) {
         return state.held().values().stream()
                 .filter(slot -> tenantOf(slot.functionId()).equals(tenant))
@@ -293,7 +293,6 @@ public final class KnownLimits {
                 .count();
     }
 
-    /** Invocations of the tenant that wait. */
     long queued(final String tenant, final StateView state) {
         return state.open().values().stream()
                 .filter(OpenInvocation::isQueued)

@@ -12,19 +12,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The versions and aliases of one function, by the changes that operators were told are done. */
+/** Tracks a function's versions and aliases from the changes confirmed to operators. */
 final class KnownVersions {
     private final Function base;
 
-    /** By number, without deleted ones; 0 is the function itself. */
+    /** The existing versions by number; 0 is the function's latest revision. */
     private final TreeMap<Integer, Function> versions = new TreeMap<>();
 
-    /** By the name of a version or an alias. */
+    /** The route of each version and alias, by its name. */
     private final Map<String, Route> routes = new HashMap<>(Map.of(Qualifier.LATEST, Route.to(0)));
 
     private final Map<String, Integer> provisioned = new HashMap<>();
 
-    /** By alias, where a rollback leads. */
+    /** The route that a rollback would restore, by alias. */
     private final Map<String, Route> waysBack = new HashMap<>();
 
     private Function former;
@@ -46,14 +46,12 @@ final class KnownVersions {
         return versions.values().stream();
     }
 
-    /** Null: there is no such version or alias. */
+    /** Returns the route of a version or alias, or null if it does not exist. */
     Route route(final String qualifier) {
         return routes.get(qualifier);
     }
 
-    /**
-     * The function has other settings; with another count of deployments it runs something else.
-     */
+    /** Applies new settings. A changed deployment count makes the old ones the rollback target. */
     void deploy(final FunctionSettings settings, final int deployments, final int slots) {
         if (base.settings() != null && deployments != base.version()) {
             former = new Function(base, base.settings());
@@ -136,7 +134,7 @@ final class KnownVersions {
                 function.perSandbox());
     }
 
-    /** Versions have the limits of their function, and what is provisioned for their names. */
+    /** Gives each version the function's limits and its share of provisioned concurrency. */
     private void follow() {
         for (final int number : versions.tailMap(1).keySet()) {
             int sandboxes = 0;

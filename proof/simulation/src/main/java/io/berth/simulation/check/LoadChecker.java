@@ -23,13 +23,14 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /**
- * The promises about load that hold whatever is reported, also in seeds without the twin: reports
- * are rare, a faulty worker is spared, no wait for CPU outlasts a stall, and no error lasts.
+ * Checks the load guarantees that hold for any reported values, even without the reference model:
+ * reports are rate-limited, faulty workers are avoided, a wait for CPU ends when the function
+ * stalls, and errors in the load estimate do not persist.
  */
 public final class LoadChecker {
     private record Report(long workerId, long registrationEpoch, long sentNs) {}
 
-    /** What bounds the averages of a function, and when it last made progress. */
+    /** Upper bounds of a function's average durations, and the time of its last progress. */
     private static final class Progress {
         private long longestRunNs;
         private long longestStartNs;
@@ -55,7 +56,7 @@ public final class LoadChecker {
         return command.has("load") ? command.argument("load") : null;
     }
 
-    /** The message has left the worker. */
+    /** Checks the feature level and the rate of the load reports that a worker sends. */
     void onSent(final SimulatedWorker worker, final DirectBuffer message) {
         if (header.wrap(message, 0).templateId() != WorkerPulseDecoder.TEMPLATE_ID
                 || header.version() < WorkerPulseDecoder.coresSinceVersion()) {
@@ -82,7 +83,7 @@ public final class LoadChecker {
         }
     }
 
-    /** Is told of every entry, also after a restore. */
+    /** Tracks the feature level. Called for every entry, even after a restore. */
     void onEntry(final Call command) {
         if (command.name().equals("newTerm") && command.number("featureLevel") > level) {
             if (level > 0) {
@@ -159,7 +160,7 @@ public final class LoadChecker {
         }
     }
 
-    /** The twin knows the averages; here the longest run and start stand for them. */
+    /** Checks that a stalled function stops waiting for CPU, using maxima in place of averages. */
     private void checkWait(final long id, final LiveLoad.Wait wait, final Step step) {
         final LiveLoad.Wait before = step.before().load().waits().get(id);
         if (before == null || before.sinceNs() != wait.sinceNs()) {
@@ -188,7 +189,7 @@ public final class LoadChecker {
         }
     }
 
-    /** With nothing running and all meters sound: what the balancer still has wrong, or null. */
+    /** Describes a wrong load estimate, or returns null. Assumes idle workers and sound meters. */
     String lastingError(final StateView state) {
         for (final LiveWorker known : state.workers().values()) {
             final LiveLoad.Cpu cpu = state.load().workers().get(known.workerId());

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which of a tenant's functions gets a slot that several of them could use: the one whose best
- * class waits for longest. Who is first within a function is the naive twin's to know.
+ * Checks that a tenant's last free slot goes to the function with the oldest call of the highest
+ * priority. The reference model checks the order within a function.
  */
 public final class OrderChecker {
-    /** An invocation that waits, or has waited. */
+    /** The arrival order and priority of an invocation. */
     private record Arrival(long number, long functionId, int priority) {
         private boolean isBefore(final Arrival other) {
             return priority != other.priority ? priority < other.priority : number < other.number;
@@ -29,10 +29,10 @@ public final class OrderChecker {
     private final KnownLimits limits;
     private final Map<Long, Arrival> arrivals = new HashMap<>();
 
-    /** Numbers of arrivals that were placed and came back. */
+    /** The arrival numbers of invocations that were placed and then requeued. */
     private final Set<Long> placedBefore = new HashSet<>();
 
-    /** Tokens of bookings that were recalled: what comes free with one serves its call first. */
+    /** Tokens of recalled bookings. Their slots go first to the call that caused the recall. */
     private final Set<Long> recalled = new HashSet<>();
 
     private long number;
@@ -95,7 +95,7 @@ public final class OrderChecker {
         return granted;
     }
 
-    /** Invocations that waited before the entry and still do. */
+    /** Returns the invocations that are queued both before and after the entry. */
     private List<Arrival> passedOver(final Step step) {
         final List<Arrival> waiting = new ArrayList<>();
         for (final OpenInvocation one : step.after().open().values()) {
@@ -108,7 +108,7 @@ public final class OrderChecker {
         return waiting;
     }
 
-    /** One that came back stands before it and gives their function a later place. */
+    /** Returns whether a requeued call ahead of {@code waiting} gives its function a later turn. */
     private boolean isBehindReturned(final Arrival waiting, final Arrival place, final Step step) {
         return passedOver(step).stream()
                 .filter(
@@ -118,14 +118,14 @@ public final class OrderChecker {
                 .anyMatch(one -> wasPlaced(one) && !one.isBefore(place));
     }
 
-    /** What came back from a placement is at the head of its class. */
+    /** Returns whether the invocation was requeued, which puts it first within its priority. */
     private boolean wasPlaced(final Arrival arrival) {
         return placedBefore.contains(arrival.number);
     }
 
     /**
-     * The granted one took the last slot of the tenant, and a function whose place is before had an
-     * idle sandbox and everything else that it needs.
+     * Fails if the grant took the tenant's last slot although a function with an earlier turn had
+     * an idle sandbox and was within all other limits.
      */
     private void checkWithinTenant(
             final OpenInvocation granted, final Arrival arrival, final Step step) {
@@ -158,8 +158,8 @@ public final class OrderChecker {
     }
 
     /**
-     * The best class of the function that waited, and the oldest in it: before the entry, or as it
-     * came back from its placement within it.
+     * Returns the function's oldest call of the highest priority among those that were queued
+     * before the entry or requeued by it.
      */
     private Arrival placeOf(final long functionId, final Arrival granted, final Step step) {
         Arrival place = granted;
@@ -178,8 +178,8 @@ public final class OrderChecker {
     }
 
     /**
-     * Someone waits for room and the tenant has used up its round: its used idle sandboxes are left
-     * to others, while the first run in one that was started for it needs no turn.
+     * Returns whether the tenant has used up its round while some tenant waits for capacity. Its
+     * idle sandboxes are then left to others, except for the first run in a newly started one.
      */
     static boolean leavesRoom(final String tenant, final StateView state) {
         final LiveTenant live = state.tenants().get(tenant);
@@ -188,9 +188,7 @@ public final class OrderChecker {
                 && state.tenants().values().stream().anyMatch(LiveTenant::backlogged);
     }
 
-    /**
-     * The same held within the entry: the tenant has paid all of its deficit, and waits for room.
-     */
+    /** Returns whether the tenant used up its deficit in this entry and waits for capacity. */
     private static boolean hasUsedItsRound(final String tenant, final Step step) {
         final LiveTenant before = step.before().tenants().get(tenant);
         final LiveTenant after = step.after().tenants().get(tenant);

@@ -6,10 +6,7 @@ import io.berth.simulation.view.StateView;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * No start takes the sandboxes of a tenant above the memory quota that an operator has set (rule
- * 61).
- */
+/** Checks that no start takes a tenant's sandboxes above its memory quota (rule 61). */
 final class QuotaChecker {
     private final KnownLimits limits;
     private final Map<String, Long> quotasMb = new HashMap<>();
@@ -20,7 +17,7 @@ final class QuotaChecker {
 
     void onStep(final Step step) {
         if (step.is("setTenant") && step.command().number("memoryQuotaMb") >= 0) {
-            // What was due has started before the command, under the former quota.
+            // Starts in this entry precede the command, so they fall under the previous quota.
             if (step.said("adminResult").stream()
                     .anyMatch(result -> result.argument("reason").toString().equals("NONE"))) {
                 quotasMb.put(

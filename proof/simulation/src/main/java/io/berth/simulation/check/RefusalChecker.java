@@ -9,8 +9,8 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /**
- * BookingRefused is a proof (rule 49): it names the last run that really began, is of a later one,
- * and nothing begins under its token afterwards.
+ * Checks that BookingRefused proves that a run did not start (rule 49): it names the last run that
+ * started, refuses a later run, and no further run starts under its token.
  */
 final class RefusalChecker {
     private final WorkerEventChecker workerEvents;
@@ -22,7 +22,7 @@ final class RefusalChecker {
         this.workerEvents = workerEvents;
     }
 
-    /** A worker answers a caller. */
+    /** Checks a worker's message to a caller, if it is a BookingRefused. */
     void onAnswer(final RunningWorker worker, final DirectBuffer message) {
         if (header.wrap(message, 0).templateId() != BookingRefusedDecoder.TEMPLATE_ID) {
             return;

@@ -14,42 +14,38 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What must hold over all lives of a cell whose state went back (rule 2): nothing is issued before
- * the epoch is raised, no number recurs, and nothing of a lost future begins at a worker of the
- * restored cell. Knows what was placed in every life, and believes nothing that the state says of
- * itself but which slots are held.
+ * Checks the guarantees that span restores from backup (rule 2): no ID is issued before the epoch
+ * is raised, no ID recurs, and no placement from the lost entries starts on a worker of the
+ * restored cluster. Remembers all placements, and trusts the state only about which slots are held.
  */
 final class RestoreChecker {
     private static final int EPOCH_SHIFT = 56;
 
     private final World world;
 
-    /** Tokens that some life before the current one has placed. */
+    /** Tokens that were placed before the latest restore. */
     private final Set<Long> formerTokens;
 
-    /** Tokens of this life, with the invocation that they were placed for. */
+    /** The invocation ID for each token placed since the latest restore. */
     private final Map<Long, Long> tokens = new HashMap<>();
 
-    /** Incarnations that were let in in this life. */
+    /** Worker incarnations that were admitted since the latest restore. */
     private final Set<Long> welcomed = new HashSet<>();
 
-    /** Processes that did not run for a while in this life: their time limits were not kept. */
+    /** Workers that stalled since the latest restore, so their runs may have exceeded timeouts. */
     private final Set<SimulatedWorker> frozen = new HashSet<>();
 
     private final int epoch;
     private boolean raised;
 
-    /**
-     * @param epoch under which alone anything may be issued.
-     * @param formerTokens of all lives before.
-     */
+    /** Creates a checker that allows IDs to be issued only in {@code epoch}. */
     RestoreChecker(final World world, final int epoch, final Set<Long> formerTokens) {
         this.world = world;
         this.epoch = epoch;
         this.formerTokens = formerTokens;
     }
 
-    /** Every token of this life and of those before. */
+    /** Returns all tokens placed before and after the latest restore. */
     Set<Long> allTokens() {
         final Set<Long> all = new HashSet<>(formerTokens);
         all.addAll(tokens.keySet());
@@ -104,7 +100,7 @@ final class RestoreChecker {
         }
     }
 
-    /** Who is let in may be granted to at once: no run that the state does not know goes on. */
+    /** Checks that no run from before the restore remains once a worker is admitted. */
     private void onWorkerWelcome(final Step step, final Call welcome) {
         checkIssued(welcome, "workerId");
         welcomed.add(step.command().number("incarnation"));
@@ -124,7 +120,7 @@ final class RestoreChecker {
         }
     }
 
-    /** A worker of the restored cell begins what its slot was granted for, others what they had. */
+    /** Checks that a run matches a held slot or, on a worker not yet readmitted, an old token. */
     void onBegin(final SimulatedWorker worker, final SandboxRun run, final StateView state) {
         final long incarnation = worker.protocol().incarnation();
         if (!welcomed.contains(incarnation)) {

@@ -16,26 +16,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 
-/**
- * What operators are shown of bookings is what was set, granted and told: part of {@link
- * DescriptionChecker}.
- */
+/** Checks the booking data in responses to operators, for {@link DescriptionChecker}. */
 final class ShownBookings {
     private final KnownLimits limits;
 
-    /** By function id. */
+    /** The booking mode that an operator has set, by function ID. */
     private final Map<Long, BookingMode> modes = new HashMap<>();
 
-    /** By token, whether it is a booking. A client without a session is told of none. */
+    /** Whether each token is a booking. Tokens of clients without a session are absent. */
     private final Map<Long, Boolean> booked = new HashMap<>();
 
-    /** By token, the highest run number that a worker has told. */
+    /** The highest run number that a worker has reported, by token. */
     private final Map<Long, Long> lastRuns = new HashMap<>();
 
-    /** By worker id, the highest sum that it has told. */
+    /** The highest count of completed booked runs that each worker has reported, by worker ID. */
     private final Map<Long, Long> completed = new HashMap<>();
 
-    /** When a client last said so. */
+    /** The time at which a client last reported each count of held calls. */
     private final Map<HeldCallsDescription, Long> heldNs = new HashMap<>();
 
     private long leaseNs;
@@ -117,7 +114,7 @@ final class ShownBookings {
         }
     }
 
-    /** Some may have ended in this entry, before the answer or after it. */
+    /** Checks the booking counts, allowing for bookings that end within this entry. */
     private void checkHeld(
             final int held, final int running, final LongPredicate isOfFunction, final Step step) {
         int least = 0;

@@ -16,10 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The checker's own account of slots: what is granted and what is let go, entry by entry. Tokens
- * only grow, a slot has one holder, limits hold at every grant, and a slot is let go only by an
- * event of its worker, by a new incarnation of a dead worker, or when nothing can be running in it
- * any more.
+ * Independently tracks slot grants and releases. Tokens must increase, a slot has one holder, and
+ * limits hold at every grant. A slot is released only by its worker's event, by a new incarnation
+ * of a dead worker, or when no run can still be using it.
  */
 final class SlotChecker {
     private static final Set<String> ENDS =
@@ -41,7 +40,7 @@ final class SlotChecker {
     private final Set<Long> lost = new HashSet<>();
     private final Map<Long, Long> lostAtNs = new HashMap<>();
 
-    /** Held tokens whose worker has said that their run does not end. */
+    /** Held tokens whose run the worker has reported as stuck. */
     private final Set<Long> stuck = new HashSet<>();
 
     private final Set<Long> stuckSandboxes = new HashSet<>();
@@ -59,12 +58,12 @@ final class SlotChecker {
         this.workerEvents = workerEvents;
     }
 
-    /** The slot that this token holds, or null. */
+    /** Returns the slot that the token holds, or null. */
     HeldSlot find(final long token) {
         return held.get(token);
     }
 
-    /** True if the log gave up on the worker that was granted this token. */
+    /** Returns whether the state machine declared the token's worker lost. */
     boolean wasLost(final long token) {
         return lost.contains(token);
     }
@@ -104,9 +103,8 @@ final class SlotChecker {
     }
 
     /**
-     * The runs that the entry tells are stuck. They are taken from the event itself: in the same
-     * entry the worker may say that it drains, so that the sandbox is told to stop and no state
-     * after an entry shows it stuck.
+     * Records stuck runs from the entry's events. The state may never show them as stuck, because
+     * the worker can start draining in the same entry, which stops the sandbox.
      */
     private void noteStuck(final Step step) {
         if (!step.is("beginWorkerEvents")) {
@@ -127,10 +125,7 @@ final class SlotChecker {
         }
     }
 
-    /**
-     * Only a worker ends what is placed: a slot has no owner where its worker is lost, or has said
-     * that the run is stuck.
-     */
+    /** Checks that a slot lacks an invocation only if its worker is lost or its run is stuck. */
     private void checkOwner(final HeldSlot slot) {
         final boolean isStuck = stuck.contains(slot.token());
         if (slot.state() == SandboxState.STUCK
@@ -229,7 +224,7 @@ final class SlotChecker {
         }
     }
 
-    /** The worker really said so, or said that the sandbox is gone. */
+    /** Returns whether the entry has a genuine event that ends the slot's run or its sandbox. */
     private boolean isToldBy(final List<Call> entry, final HeldSlot slot) {
         if (entry.get(0).number("workerId") != slot.workerId()) {
             return false;
@@ -248,7 +243,7 @@ final class SlotChecker {
         return false;
     }
 
-    /** What begins holds its slot at that very moment, and its worker is not given up. */
+    /** Checks that a starting run holds its slot and that its worker was not declared lost. */
     void checkBegin(final RunningWorker worker, final SandboxRun run) {
         final HeldSlot slot = held.get(run.token);
         final boolean right =
@@ -269,7 +264,7 @@ final class SlotChecker {
         }
     }
 
-    /** Time limit and margin have passed since its worker was lost (rule 26). */
+    /** Returns whether timeout and margin have passed since the worker was lost (rule 26). */
     private boolean cannotRun(final HeldSlot slot, final StateView state) {
         return slot.state() == SandboxState.LOST
                 && state.clusterTimeNs() - lostAtNs.get(slot.token())
@@ -277,7 +272,10 @@ final class SlotChecker {
                                 + limits.shortestTimeoutNs(slot.functionId());
     }
 
-    /** A placement is told again, and its end in the same entry where its worker is swept. */
+    /**
+     * Checks that each placement matches a slot held before or after the entry. Both count, because
+     * one entry can repeat a placement and end it.
+     */
     private static void checkPlacements(
             final List<Call> outputs,
             final Map<Long, HeldSlot> now,

@@ -7,14 +7,14 @@ import io.berth.simulation.Call;
 import io.berth.simulation.Step;
 
 /**
- * Cluster time and the one timer (rules 7 and 8): each entry moves time by what its timestamp says,
- * at most a second and never back, and the first of a term not at all; while there are workers, and
- * so deadlines, a timer is armed that comes within a tick.
+ * Checks cluster time and the single timer (rules 7 and 8). Each entry advances time by its
+ * timestamp difference, by at most a second and never backwards; a term's first entry does not
+ * advance it. While workers exist, a timer must be armed to fire within one tick.
  */
 final class TimeChecker {
     private static final long MAX_STEP_NS = SECOND;
 
-    /** A timer is armed anew only for what is earlier by this. */
+    /** The timer is re-armed only for a deadline that is at least this much earlier. */
     private static final long REARM_NS = 10 * MS;
 
     private final KnownLimits limits;
@@ -76,7 +76,7 @@ final class TimeChecker {
         dueNs = atNs;
     }
 
-    /** A worker has a deadline until its record is gone. */
+    /** Checks that the timer is armed while workers exist, since every worker has a deadline. */
     private void checkArmed(final Step step) {
         if (limits.cell() == null || step.after().workers().isEmpty()) {
             return;

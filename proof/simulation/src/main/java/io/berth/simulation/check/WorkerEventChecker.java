@@ -12,28 +12,26 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /**
- * What workers did and told, from their own side: which tokens began, and how each was settled. A
- * booking is settled by its last word, which names the last run that began, and never during a run.
+ * Checks workers' events against their actual runs: which tokens started and how each ended. A
+ * booking's final event must name the last run that started and must not be sent during a run.
  */
 final class WorkerEventChecker {
     private record Begun(RunningWorker worker, SandboxRun run) {}
 
     private record EventKey(long incarnation, long number) {}
 
-    /**
-     * @param lastRun that a booking has had; 0 of other events.
-     */
+    /** A worker event; {@code lastRun} is 0 unless the event ends a booking. */
     private record Event(WorkerEventKind kind, long sandboxId, long token, long lastRun) {}
 
     private record TokenKey(long incarnation, long token) {}
 
-    /** By token; of a booking the last run. */
+    /** The run that started under each token; for a booking, the latest run. */
     private final Map<Long, Begun> begun = new HashMap<>();
 
     private final Map<Long, Long> begunInvocations = new HashMap<>();
     private final Map<EventKey, Event> events = new HashMap<>();
 
-    /** Tokens under which a worker has asked for chunks. */
+    /** Tokens for which a worker has requested payload chunks. */
     private final Set<Long> receiving = new HashSet<>();
 
     private final Map<TokenKey, WorkerEventKind> settled = new HashMap<>();
@@ -44,21 +42,18 @@ final class WorkerEventChecker {
         return count;
     }
 
-    /** Runs that began under bookings, but for the first of each. */
+    /** Returns the number of runs under bookings, except the first run of each booking. */
     long bookedCount() {
         return count - begun.size();
     }
 
-    /** The last run that began under a booking, 0: none has. */
+    /** Returns the number of the last run that started under a booking, or 0 if none did. */
     long lastRun(final long token) {
         final Begun one = begun.get(token);
         return one == null ? 0 : one.run.number;
     }
 
-    /**
-     * A run begins: once for each token, once for each invocation; under a booking once for each
-     * number, which only grows.
-     */
+    /** Checks that a token or invocation starts once or, if booked, with increasing run numbers. */
     void onBegin(final RunningWorker worker, final SandboxRun run) {
         count++;
         final Begun before = begun.put(run.token, new Begun(worker, run));
@@ -93,18 +88,18 @@ final class WorkerEventChecker {
         }
     }
 
-    /** True while the function runs in a process that lives. */
+    /** Returns whether the token's run is in progress in a live worker process. */
     boolean isRunning(final long token) {
         final Begun one = begun.get(token);
         return one != null && one.worker.runs().contains(one.run);
     }
 
-    /** True if the worker has settled the token by an event. */
+    /** Returns whether the worker has sent a final event for the token. */
     boolean wasSaid(final long incarnation, final long token) {
         return settled.containsKey(new TokenKey(incarnation, token));
     }
 
-    /** A worker says something to a caller. */
+    /** Records a worker's request for payload chunks. */
     void onAnswer(final DirectBuffer message) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(message, 0);
         if (header.templateId() == PayloadWantedDecoder.TEMPLATE_ID) {
@@ -113,7 +108,7 @@ final class WorkerEventChecker {
         }
     }
 
-    /** An event is sent, perhaps again: always the same, and at most one end of a run. */
+    /** Checks that a retransmitted event is unchanged and that a run ends at most once. */
     void onEvent(
             final RunningWorker worker,
             final long number,
@@ -183,9 +178,7 @@ final class WorkerEventChecker {
         }
     }
 
-    /**
-     * Of a token that began, only after the end of its run was told, so that it changes nothing.
-     */
+    /** A started token may be refused or revoked only after its end was reported. */
     private void onNotBegun(
             final RunningWorker worker, final WorkerEventKind kind, final long token) {
         final WorkerEventKind before =

@@ -1,14 +1,14 @@
 package io.berth.simulation.ends;
 
-/** How a call ended for its caller, as the table of ends tells them apart (rule 15). */
+/** A call's outcome as its caller sees it: a row of the outcome table (rule 15). */
 public enum ClientEndKind {
-    /** Certain: it never began. */
+    /** The function certainly never started. */
     NOT_RUN("NOT_RUN"),
-    /** It ran and returned. */
+    /** The function ran and returned a result. */
     RAN_RESULT("RAN(result)"),
-    /** It ran and ended in another way: function error, time limit, cancelled. */
+    /** The function ran, but failed, timed out or was cancelled. */
     RAN_ERROR("RAN(function error)"),
-    /** A payload was sent, and there is no word. */
+    /** The payload was sent, but no response arrived. */
     UNKNOWN("UNKNOWN");
 
     private final String heading;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which end of a call may meet which end of its last request in the log: the table of {@code
- * docs/protocol/tables.md}, for whatever checks ends (rule 15). Immutable.
+ * The table in {@code docs/protocol/tables.md} that defines which outcomes of a call are compatible
+ * with which outcomes of its last request in the Raft log (rule 15). Immutable.
  */
 public final class EndsTable {
     private final Map<ClientEndKind, Map<LoggedEnd, String>> cells =
@@ -32,7 +32,7 @@ public final class EndsTable {
         }
     }
 
-    /** Reads the table of the contract that was packaged with this build. */
+    /** Loads the table from the protocol documents packaged with this build. */
     public static EndsTable load() {
         return of(ContractTables.load());
     }
@@ -41,12 +41,12 @@ public final class EndsTable {
         return new EndsTable(tables.table("ends"));
     }
 
-    /** Whether a call with this end may have a last request with that end in the log. */
+    /** Returns whether the caller's outcome is compatible with the outcome in the Raft log. */
     public boolean allowed(final ClientEndKind client, final LoggedEnd logged) {
         return cells.get(client).get(logged).startsWith("yes");
     }
 
-    /** The cell as written: {@code yes} or {@code no}, and why. */
+    /** Returns the table cell's text: {@code yes} or {@code no}, and the reason. */
     public String why(final ClientEndKind client, final LoggedEnd logged) {
         return client + " × " + logged + ": " + cells.get(client).get(logged);
     }

@@ -1,10 +1,10 @@
 package io.berth.simulation.ends;
 
-/** How a request stands in the log, as the table of ends tells them apart (rule 15). */
+/** A request's outcome in the Raft log: a column of the outcome table (rule 15). */
 public enum LoggedEnd {
-    /** No such request ever reached the log. */
+    /** The request never reached the Raft log. */
     ABSENT,
-    /** It has no end yet; at rest nothing is. */
+    /** The request has no outcome yet. This cannot occur once the cluster has settled. */
     OPEN,
     REJECTED,
     COMPLETED,

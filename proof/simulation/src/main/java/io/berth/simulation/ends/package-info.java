@@ -1,4 +1,2 @@
-/**
- * Which end of a call may meet which end in the log: the table of {@code docs/protocol/tables.md}.
- */
+/** Reads from {@code docs/protocol/tables.md} which caller and Raft log outcomes are compatible. */
 package io.berth.simulation.ends;

@@ -7,16 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the checkers read of a state machine. */
+/** Copies a state machine's state into the views that the checkers read. */
 public final class HeartView {
     private HeartView() {}
 
-    /** What is wrong inside the state, or null. */
+    /** Returns a description of a broken state machine invariant, or null. */
     public static String violationOf(final PlacementStateMachine machine) {
         return machine.brokenInvariant();
     }
 
-    /** What the log holds now. */
     public static StateView of(final PlacementStateMachine machine) {
         final List<HeldSlot> held = new ArrayList<>();
         machine.forEachHeldSlot(

@@ -2,7 +2,7 @@ package io.berth.simulation.view;
 
 import io.berth.schemas.protocol.SandboxState;
 
-/** A slot that the log holds, as the checker sees it after an entry. */
+/** A held slot, as the checkers see it after an entry. */
 public record HeldSlot(
         long workerId,
         long incarnation,

@@ -6,21 +6,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the state machine holds about CPUs.
+ * The state machine's view of CPU load.
  *
- * @param workers by worker id.
- * @param waits by function id, of the functions that have waited for CPU since their queue was last
- *     empty.
+ * @param workers the load of each worker, by worker ID.
+ * @param waits by function ID, the functions that waited for CPU since their queue was last empty.
  */
 public record LiveLoad(Map<Long, Cpu> workers, Map<Long, Wait> waits) {
     public static final LiveLoad NONE = new LiveLoad(Map.of(), Map.of());
 
-    /** The last report of a worker, and the three parts of the demand on it, in millicores. */
+    /** A worker's last load report and the three parts of its CPU demand, in millicores. */
     public record Cpu(int available, boolean isFaulty, long calls, long bookings, long starts) {}
 
-    /**
-     * Since when a function has waited, and whether it was left waiting when it was last served.
-     */
+    /** When a function began to wait for CPU, and whether its queue is currently held. */
     public record Wait(long sinceNs, boolean isHeld) {}
 
     static LiveLoad of(final PlacementStateMachine machine) {
@@ -48,7 +45,7 @@ public record LiveLoad(Map<Long, Cpu> workers, Map<Long, Wait> waits) {
         return load;
     }
 
-    /** Whether the queue of the function waits for CPU now. */
+    /** Returns whether the function's queue currently waits for CPU. */
     public boolean isHeld(final long functionId) {
         final Wait wait = waits.get(functionId);
         return wait != null && wait.isHeld;

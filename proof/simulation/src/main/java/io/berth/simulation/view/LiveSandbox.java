@@ -2,7 +2,7 @@ package io.berth.simulation.view;
 
 import io.berth.schemas.protocol.SandboxState;
 
-/** A sandbox that the log has, as the checker sees it after an entry. */
+/** A sandbox in the state machine, as the checkers see it after an entry. */
 public record LiveSandbox(
         long sandboxId,
         long functionId,
@@ -12,7 +12,6 @@ public record LiveSandbox(
         SandboxState state,
         boolean pooled,
         boolean retiring) {
-    /** STARTING, IDLE or BUSY, and not retiring. */
     public boolean isUsable() {
         return state == SandboxState.STARTING
                 || state == SandboxState.IDLE

@@ -2,7 +2,7 @@ package io.berth.simulation.view;
 
 import io.berth.schemas.protocol.WorkerState;
 
-/** A worker that the log has, as the checker sees it after an entry. */
+/** A worker in the state machine, as the checkers see it after an entry. */
 public record LiveWorker(
         long workerId,
         long incarnation,
@@ -17,7 +17,7 @@ public record LiveWorker(
         return state == WorkerState.ACTIVE;
     }
 
-    /** Its sandboxes count as allocated: it takes new work, or may again. */
+    /** Returns whether the worker takes new calls or may again, so that its sandboxes count. */
     public boolean isInUse() {
         return state == WorkerState.ACTIVE || state == WorkerState.DISCONNECTED;
     }

@@ -3,10 +3,7 @@ package io.berth.simulation.view;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.simulation.RequestKey;
 
-/**
- * An invocation that has not ended, as the checker sees it after an entry; client id 0: no answer
- * is owed.
- */
+/** An open invocation after an entry. A client ID of 0 means that no client awaits a response. */
 public record OpenInvocation(
         long invocationId,
         InvocationState state,

@@ -3,11 +3,10 @@ package io.berth.simulation.view;
 import java.util.Map;
 
 /**
- * What the log holds after an entry.
+ * The state machine's state after an entry.
  *
- * @param isAtRest whether no sweep, no deadline and no look at what waits is left for later
- *     entries.
- * @param unserved what waits although it could be served, as the state machine sees it; or null.
+ * @param isAtRest whether no sweep, due deadline or queue scan is left for later entries.
+ * @param unserved describes a queued call that the state machine could serve, or is null.
  */
 public record StateView(
         long clusterTimeNs,
@@ -23,7 +22,7 @@ public record StateView(
             new StateView(
                     0, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), LiveLoad.NONE, true, null);
 
-    /** Slots held in sandboxes of the function. */
+    /** Counts the slots held in the function's sandboxes. */
     public int inFlight(final long functionId) {
         int count = 0;
         for (final HeldSlot slot : held.values()) {
@@ -32,7 +31,6 @@ public record StateView(
         return count;
     }
 
-    /** Invocations of the function that wait. */
     public int queued(final long functionId) {
         int count = 0;
         for (final OpenInvocation one : open.values()) {

@@ -1,2 +1,2 @@
-/** What the checkers can see of the state machine. */
+/** Read-only views of the state machine for the checkers. */
 package io.berth.simulation.view;
