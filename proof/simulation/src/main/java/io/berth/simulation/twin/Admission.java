@@ -15,7 +15,7 @@ import io.berth.simulation.view.StateView;
 import java.util.List;
 import java.util.Set;
 
-/** Whether a new invocation was rejected with reason, or may wait. */
+/** Checks that the state machine was right to reject or to queue a new invocation. */
 final class Admission {
     private static final long MS = 1_000_000L;
     private static final long RETRY_CONCURRENCY_NS = 50 * MS;
@@ -38,9 +38,7 @@ final class Admission {
         refusedForRoom = null;
     }
 
-    /**
-     * Its function if it was rejected for want of room, which is then made for the next; else null.
-     */
+    /** Returns the function rejected for lack of capacity, which may cause evictions, or null. */
     Function refusedForRoom() {
         return refusedForRoom;
     }
@@ -114,7 +112,7 @@ final class Admission {
             final Call answer,
             final List<Call> said) {
         final Function function = invocation.function;
-        // Where others waited for room at first, it may get it in the same entry all the same.
+        // An invocation that is queued behind others may still be placed in the same entry.
         final boolean isPlaced =
                 said.stream().anyMatch(m -> m.name().equals("placed") && isAbout(m, invocation));
         checkThat(
@@ -132,7 +130,7 @@ final class Admission {
                 answer);
     }
 
-    /** Those that wait count as in flight; beside bookings, only against one that holds calls. */
+    /** Queued calls count as in flight; if bookings exist, only for a client that holds calls. */
     private boolean isWithinLimits(final Invocation invocation) {
         final Function function = invocation.function;
         final long ending =
@@ -153,14 +151,14 @@ final class Admission {
                 : cell.bookings(function).findAny().isPresent();
     }
 
-    /** The real one may have revoked it in this entry, before the request came. */
+    /** Returns whether the state machine may have revoked the booking earlier in this entry. */
     private boolean mayBeEnded(final Invocation booking) {
         return booking.isChosen
                 && (!booking.box.worker.isConnected()
                         || cell.says("revokeToken", "token", booking.token));
     }
 
-    /** A request that may book recalls no booking of its own client and function. */
+    /** A request that may book cannot recall a booking of its own client and function. */
     private boolean mayRecall(final Invocation invocation) {
         return cell.open.values().stream()
                 .filter(one -> one.isBooking() && one.function.tenant == invocation.function.tenant)
@@ -171,7 +169,7 @@ final class Admission {
                                         || one.function != invocation.function);
     }
 
-    /** Nothing but the end of a booking can serve it. */
+    /** Returns whether a call of the function can be served only when a booking ends. */
     private boolean isOnlyBooked(final Function function, final List<Call> said) {
         return !cell.isBelowLimits(function)
                 || function.boxes.stream().noneMatch(Box::isOfUse)
@@ -184,7 +182,7 @@ final class Admission {
                                                         && one.number("functionId") == function.id);
     }
 
-    /** Nobody is before it, and a sandbox is free that no other tenant has a claim to. */
+    /** Returns whether the queue is empty and a sandbox is free that no other tenant can claim. */
     private boolean isWarm(final Function function, final List<Call> said) {
         return function.queued() == 0
                 && cell.isBelowLimits(function)
@@ -193,7 +191,7 @@ final class Admission {
                 && cell.warm(function).stream().anyMatch(box -> isFree(box, said));
     }
 
-    /** It was in the pool before the entry, and what was due has not stopped it. */
+    /** Returns whether the sandbox was pooled before the entry and is not stopped by the entry. */
     private boolean isFree(final Box box, final List<Call> said) {
         final LiveSandbox known = before.sandboxes().get(box.id);
         return known != null
@@ -207,7 +205,7 @@ final class Admission {
                                                 && one.number("sandboxId") == box.id);
     }
 
-    /** Someone waits for room, and its tenant has used up its round. */
+    /** Returns whether the tenant has used up its round while some tenant waits for capacity. */
     private boolean isLeavingRoom(final Function function) {
         return isLeavingRoom(function, before) || isLeavingRoom(function, after);
     }
@@ -283,7 +281,7 @@ final class Admission {
         }
     }
 
-    /** Nothing of the function is there, and nothing can be started for it. */
+    /** Checks the rejection of a function that has no sandbox and cannot start one. */
     private void checkNoStart(final Function function, final String reason, final Call answer) {
         switch (reason) {
             case "START_FAILED" -> {
@@ -339,7 +337,7 @@ final class Admission {
         }
     }
 
-    /** A suspect worker does not count while a healthy one makes room. */
+    /** Returns whether a start fits, ignoring suspect workers if a healthy one can evict. */
     private boolean isStartable(final Function function) {
         return cell.workers.values().stream()
                 .filter(w -> cell.fits(w, function))
@@ -359,14 +357,14 @@ final class Admission {
                 answer);
     }
 
-    /** Where a sweep is under way, it can't be seen what it had done before the command. */
+    /** Fails only if no sweep is pending, since its progress before the command is unknown. */
     private void checkThat(final boolean right, final String wrong, final Call answer) {
         if (!right && before.isAtRest() && after.isAtRest()) {
             throw new CheckFailure("a request is answered wrongly, " + wrong + ": " + answer);
         }
     }
 
-    /** The real one has stopped a sandbox by its own choice, before the request or after it. */
+    /** Returns whether the state machine stopped a sandbox at an unknown point in this entry. */
     private boolean hasUnorderedStop() {
         return cell.boxes.values().stream()
                 .anyMatch(box -> box.isOfUse() && cell.realState(box) == SandboxState.STOPPING);

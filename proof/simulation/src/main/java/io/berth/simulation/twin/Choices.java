@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The sandboxes and workers between which rule 56 leaves the choice to the real one. */
+/** Computes the sandboxes and workers among which rule 56 lets the state machine choose. */
 final class Choices {
     private static final int ANY_ZONE = 255;
 
@@ -24,7 +24,8 @@ final class Choices {
     // ---- warm sandboxes
 
     /**
-     * Those that the real one compares: in the zone asked for, if one of the first kind is there.
+     * Returns the warm sandboxes to compare: only those in the requested zone, if it has one of the
+     * preferred kind (partly occupied before idle).
      */
     private List<Box> candidates(final Function function, final int zone, final Box chosen) {
         final List<Box> warm =
@@ -35,14 +36,14 @@ final class Choices {
         return warm.stream().filter(b -> !isInZone || b.worker.zone == zone).toList();
     }
 
-    /** Negative if the first was the choice before there was load: the fullest, or the newest. */
+    /** Orders sandboxes by preference without load: fullest first, then most recently used. */
     private static int compare(final Box one, final Box other) {
         return one.hasRoom() || other.hasRoom()
                 ? Integer.compare(other.held.size(), one.held.size())
                 : Long.compare(other.sinceNs, one.sinceNs);
     }
 
-    /** Why the sandbox may not serve a call that asks for this zone; null if it may. */
+    /** Returns why the sandbox may not serve a call for this zone, or null if it may. */
     String objection(final Box chosen, final int zone) {
         final Function function = chosen.function;
         if (NaiveState.count(function.boxes, SandboxState.IDLE) > NaiveState.FEW
@@ -56,7 +57,7 @@ final class Choices {
         if (load.isKnown()
                 && (!load.isClear
                         || cell.stoppedIdle.stream().anyMatch(box -> box.function == function))) {
-            return null; // The real one may have compared a sandbox that it stopped afterwards.
+            return null; // The state machine may have compared a sandbox that it then stopped.
         }
         final long slowdown = load.slowdown(chosen.worker);
         final List<Box> before = candidates.stream().filter(b -> compare(b, chosen) < 0).toList();
@@ -87,14 +88,14 @@ final class Choices {
                 : null;
     }
 
-    /** Whether the sandbox would not have been the choice without load. */
+    /** Returns whether another sandbox would have been chosen if load were ignored. */
     boolean isByLoad(final Box chosen, final int zone) {
         return load.isKnown()
                 && candidates(chosen.function, zone, chosen).stream()
                         .anyMatch(b -> compare(b, chosen) < 0);
     }
 
-    /** The warm sandboxes that may serve a call that asks for this zone. */
+    /** Returns the warm sandboxes that may serve a call for this zone. */
     List<Box> warm(final Function function, final int zone) {
         return cell.warm(function).stream()
                 .filter(box -> cell.wasPooled(box) && objection(box, zone) == null)
@@ -103,7 +104,7 @@ final class Choices {
 
     // ---- workers
 
-    /** 2 for a suspect worker, 1 for that of the function's last failure, else 0. */
+    /** Returns 2 for a suspect worker, 1 if the function's last start failed there, else 0. */
     private int doubt(final Worker worker, final Function function) {
         return cell.isSuspect(worker, function) ? 2 : function.failures.last == worker ? 1 : 0;
     }
@@ -129,8 +130,8 @@ final class Choices {
     }
 
     /**
-     * Whether it has a free core, or no worker that fits as well has a lower slowdown. A move keeps
-     * the zone that its placed call asked for.
+     * Returns whether the worker has a free core or the lowest slowdown among equally suitable
+     * workers. A move stays in the zone that the function's placed call requested.
      */
     boolean isBestForStart(final Worker chosen, final Function function, final boolean mayBeMove) {
         return load.hasFreeCore(chosen)
@@ -138,7 +139,7 @@ final class Choices {
                         .allMatch(w -> load.slowdown(w) >= load.slowdown(chosen));
     }
 
-    /** Whether LEAST_LOADED names another worker, which has a free core and so must be kept. */
+    /** Returns whether LEAST_LOADED selects another worker, which has a free core and must win. */
     boolean overridesPolicy(final Worker chosen, final Function function) {
         if (cell.policy.placement() != PlacementPolicy.LEAST_LOADED
                 || function.queues.stream()
@@ -153,7 +154,7 @@ final class Choices {
                         .allMatch(load::hasFreeCore);
     }
 
-    /** The workers that may count as the best for a start; if none has room, the least loaded. */
+    /** Returns the best workers for a start, or the least loaded if no healthy one has capacity. */
     List<Worker> forStart(final Function function) {
         final List<Worker> best = new ArrayList<>();
         final List<Worker> serving =

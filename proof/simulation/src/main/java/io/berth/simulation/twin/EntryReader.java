@@ -23,7 +23,7 @@ import io.berth.simulation.twin.NaiveRecords.Worker;
 import io.berth.wire.InvokeFlags;
 import java.util.List;
 
-/** Reads the entries of the log to the twin: who is heard, and what each command changes. */
+/** Applies Raft log entries to the reference model, after validating their senders. */
 final class EntryReader {
     private static final long LONGEST_LEASE_NS = 30_000_000_000L;
     private static final long RENEW_NS = 250_000_000L;
@@ -248,7 +248,7 @@ final class EntryReader {
             cell.expected.add("unknown client " + command.number("clientId"));
         } else if (client.sessionId == command.number("sessionId")) {
             switch (command.name()) {
-                case "heldCalls" -> {} // decides nothing
+                case "heldCalls" -> {} // affects no decision
                 case "clientGoodbye" -> cell.goodbye(client);
                 case "beginClientResync" ->
                         entry.stream()
@@ -343,7 +343,7 @@ final class EntryReader {
         }
     }
 
-    /** Only the current session and registration of a worker that is connected. */
+    /** Returns the sender, or null unless it is connected with this session and registration. */
     private Worker heard(final Call command) {
         final long id = command.number("workerId");
         final Worker worker = cell.workers.get(id);
@@ -367,7 +367,7 @@ final class EntryReader {
     private void pulse(final Worker worker, final Call pulse) {
         final ReportedLoad load = pulse.argument("load");
         if (load != null && cell.level >= LoadRules.LEVEL) {
-            // What was due has been commanded before the acknowledgement.
+            // Count the commands that this entry issued before the acknowledgement.
             final long issued =
                     cell.said.stream()
                             .takeWhile(one -> !one.name().equals("workerAck"))
@@ -394,7 +394,7 @@ final class EntryReader {
         }
     }
 
-    /** Each number once, and none above a gap. */
+    /** Applies worker events in order, skipping duplicates and all events after a gap. */
     private void events(final Worker worker, final List<Call> entry) {
         long number = entry.get(0).number("firstEventNumber");
         for (final Call event : entry) {

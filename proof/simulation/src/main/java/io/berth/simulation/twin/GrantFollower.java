@@ -8,7 +8,7 @@ import io.berth.simulation.twin.NaiveRecords.Function;
 import io.berth.simulation.twin.NaiveRecords.Invocation;
 import io.berth.simulation.view.HeldSlot;
 
-/** Follows the grants of the real one into the twin, if the rules allow them. */
+/** Checks the state machine's grants and applies them to the reference model. */
 final class GrantFollower {
     private final NaiveCell cell;
     private final NaiveGate gate;
@@ -28,16 +28,13 @@ final class GrantFollower {
         return placements;
     }
 
-    /** Whether a client without a session has got a slot, of which no message tells the time. */
+    /** Returns whether a client without a session got a slot, so no message shows the order. */
     boolean hasSilentGrant() {
         return cell.after.held().keySet().stream()
                 .anyMatch(token -> token > newestToken && !cell.says("placed", "token", token));
     }
 
-    /**
-     * @param isArrival whether the grant of this very token answers the request of the entry at
-     *     once.
-     */
+    /** Applies grants up to {@code token}; {@code isArrival} if that grant was never queued. */
     void followUpTo(final long token, final boolean isArrival, final boolean isSettled) {
         for (final HeldSlot slot : cell.after.held().values()) {
             if (slot.token() > newestToken && slot.token() <= token) {

@@ -7,11 +7,11 @@ import io.berth.simulation.twin.NaiveRecords.Sweep;
 import io.berth.simulation.twin.NaiveRecords.Worker;
 import java.util.List;
 
-/** Who is let in: clients through their grace, workers once in each incarnation. */
+/** Models admission: clients may return within their grace period, workers per incarnation. */
 final class Hellos {
     private static final String WELCOME = "welcome";
 
-    /** An older copy of a Hello: nothing is said to it. */
+    /** The verdict for a stale duplicate of a Hello, which gets no response. */
     private static final String NOTHING = "nothing";
 
     private final NaiveCell cell;
@@ -32,7 +32,7 @@ final class Hellos {
         return answer(welcome, said) != null ? WELCOME : NOTHING;
     }
 
-    /** A full table may keep out whoever is new. */
+    /** Checks the response. A full table may reject a peer that would otherwise be welcome. */
     private static void check(final String expected, final String told, final Call hello) {
         if (!told.equals(expected) && !(expected.equals(WELCOME) && told.startsWith("TOO_MANY"))) {
             throw new CheckFailure(

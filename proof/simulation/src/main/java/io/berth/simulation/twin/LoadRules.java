@@ -4,18 +4,18 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 /**
- * Every number in docs/protocol/load.md, for the twin and the checkers. They are not taken from the
- * product, so that a change there shows. Amounts of CPU are in millicores, and ratios in
- * thousandths.
+ * The constants of docs/protocol/load.md, for the reference model and the checkers. They are
+ * duplicated from the production code on purpose, so that a change there is detected. CPU amounts
+ * are in millicores, and ratios in thousandths.
  */
 public final class LoadRules {
-    /** The feature level of these rules. */
+    /** The feature level from which these rules apply. */
     public static final int LEVEL = 3;
 
-    /** Two reports of one registration are at least this far apart. */
+    /** The minimum interval between two load reports of one worker registration. */
     public static final long REPORT_INTERVAL_NS = 240 * MS;
 
-    /** A held function is tried again this often. */
+    /** The interval at which a function that waits for CPU is reconsidered. */
     public static final long RETRY_NS = 250 * MS;
 
     static final int CORE = 1_000;
@@ -52,12 +52,12 @@ public final class LoadRules {
 
     private LoadRules() {}
 
-    /** A change of the available CPU by this much is reported. */
+    /** Returns the smallest change in available CPU that a worker reports. */
     public static int reportStep(final int cores) {
         return Math.max(CORE / 6, cores / 16);
     }
 
-    /** A function has stalled if nothing has ended for longer than this. */
+    /** Returns the time without a finished run or start after which a function has stalled. */
     public static long stallNs(final long runNs, final long startNs, final boolean hasBookings) {
         return 250 * MS + 4 * runNs + startNs + (hasBookings ? 1_500 * MS : 0);
     }

@@ -13,20 +13,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Rule 58: which bookings end for the load of their worker, and which starts may be moves. */
+/** Checks rule 58: which bookings end because of load, and which starts may move a function. */
 final class MoveFollower {
     private final NaiveCell cell;
     private final NaiveLoad load;
     private final NaiveGate gate;
     private final Choices choices;
 
-    /** The functions that may move in this entry, each with the slowdown that it would leave. */
+    /** The functions that may move in this entry, with the slowdown on their current worker. */
     private final Map<Function, Long> slowed = new HashMap<>();
 
     private int moved;
     private int surplus;
 
-    /** A booking has ended in this entry for a reason that cannot be seen. */
+    /** Whether a booking ended in this entry for a reason that the model cannot determine. */
     private boolean isUnsure;
 
     MoveFollower(final NaiveCell cell, final NaiveGate gate) {
@@ -48,9 +48,7 @@ final class MoveFollower {
                 >= NaiveLoad.callSlowdown(function, to) * LoadRules.GAIN;
     }
 
-    /**
-     * A call of a hot function has got a sandbox on the worker, or has run there under a booking.
-     */
+    /** Records that a frequently called function was placed or had a booked run on the worker. */
     void ranOn(final Function function, final Worker worker) {
         if (function.share > 0) {
             final long slowdown =
@@ -63,7 +61,7 @@ final class MoveFollower {
 
     // ---- bookings
 
-    /** Its worker has told of runs under the booking. */
+    /** Checks whether a booking rightly ends or continues after its worker reported runs. */
     void bookingRan(final Invocation booking) {
         final Function function = booking.function;
         if (booking.isToEnd() || function.share == 0) {
@@ -87,7 +85,7 @@ final class MoveFollower {
         final boolean hasBetter =
                 cell.warm(booking.function).stream().anyMatch(box -> isBetter(box, booking));
         if (surplus < LoadRules.MAX_SURPLUS && gate.isSurplus(booking, moreStarts)) {
-            // Where it may be a move as well, neither budget is known to be spent.
+            // If this may also be a move, it is unknown which of the two budgets was used.
             final boolean isSure = !hasBetter || moreStarts == 0;
             surplus += isSure ? 1 : 0;
             isUnsure |= !isSure;
@@ -131,12 +129,12 @@ final class MoveFollower {
 
     // ---- starts and evictions
 
-    /** Whether some function may want room on the worker, if that has a free core. */
+    /** Returns whether a function may want to move to the worker, if that has a free core. */
     boolean isRoomWantedOn(final Worker worker) {
         return slowed.keySet().stream().anyMatch(function -> !cell.isSuspect(worker, function));
     }
 
-    /** Why a start of the function on the worker is no move; null if it may be one. */
+    /** Returns why a start on the worker cannot be a move, or null if it can. */
     String objection(final Function function, final Worker worker) {
         if (!slowed.containsKey(function)) {
             return "it is not hot on a slow worker";
@@ -157,7 +155,7 @@ final class MoveFollower {
                 : null;
     }
 
-    /** The start can have been nothing but a move. */
+    /** Records a start that was certainly a move. */
     void started(final Function function) {
         function.moveAtNs = cell.nowNs + LoadRules.MOVE_PAUSE_NS;
         cell.count.accept(LoadEvent.MOVING_STARTS);

@@ -3,8 +3,8 @@ package io.berth.simulation.twin;
 import java.math.BigInteger;
 
 /**
- * A token bucket in exact fractions: sandboxes times the period. Where it can't be seen whether
- * something was taken, it knows the least and the most that can be in it.
+ * A token bucket with exact arithmetic: levels are tokens multiplied by the period. It keeps a
+ * lower and an upper bound, because the model cannot always see whether a token was taken.
  */
 final class NaiveBucket {
     private long size;
@@ -28,18 +28,14 @@ final class NaiveBucket {
         atNs = nowNs;
     }
 
-    /** A new size cuts what is in it, and fills nothing. */
+    /** Changes the size. Excess tokens are dropped, and none are added. */
     void resize(final long newSize, final long nowNs) {
         refill(nowNs);
         size = newSize;
         refill(nowNs);
     }
 
-    /**
-     * Another rate: each sandbox in it stays one.
-     *
-     * @param isWhole whether parts of one are lost.
-     */
+    /** Changes the rate and keeps the token count; {@code isWhole} discards fractions. */
     void change(
             final long newSize, final long newPeriodNs, final boolean isWhole, final long nowNs) {
         if (newSize != size || newPeriodNs != periodNs) {
@@ -82,7 +78,7 @@ final class NaiveBucket {
         least = Math.max(0, least - periodNs);
     }
 
-    /** Whole tokens; only where it is known. */
+    /** Returns the number of whole tokens. Valid only if {@link #isKnown()}. */
     long tokens(final long nowNs) {
         refill(nowNs);
         return most / periodNs;
@@ -96,7 +92,7 @@ final class NaiveBucket {
         return size;
     }
 
-    /** Until one more is whole, 0: now. */
+    /** Returns the time until a whole token is available, or 0 if one is available now. */
     long untilNextNs(final long nowNs) {
         refill(nowNs);
         return most >= periodNs ? 0 : (periodNs - most + size - 1) / size;

@@ -20,16 +20,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The contract of the state machine, written down naively: plain collections, everything looked for
- * from the start. Which sandbox takes whom, and where one is started, it does not choose: it
- * follows the real one after checking that the choice was legal. What it does decide it says in
- * {@link NaiveState#expected}.
+ * The reference model of the state machine, written with plain collections and linear searches. It
+ * does not choose sandboxes or workers: it checks that the state machine's choice is legal and
+ * adopts it. The outputs that it predicts are collected in {@link NaiveState#expected}.
  */
 final class NaiveCell extends NaiveSweeps {
     private static final long MAX_STEP_NS = 1_000_000_000L;
     private static final long LOOK_AGAIN_NS = 60_000_000_000L;
 
-    /** More do not make a sandbox worth more. */
+    /** The use count above which a sandbox's keep-alive value no longer grows. */
     private static final long MAX_USES = 2_047;
 
     private long lastTimestampNs;
@@ -52,7 +51,7 @@ final class NaiveCell extends NaiveSweeps {
         }
     }
 
-    /** What is due, in the order in which it was; what a dead one leaves is swept up last. */
+    /** Processes due deadlines in time order, and then cleans up after dead clients and workers. */
     private void runDue() {
         while (isAnythingDue()) {
             first.run();
@@ -168,7 +167,7 @@ final class NaiveCell extends NaiveSweeps {
         };
     }
 
-    /** Of a function that is or was provisioned, the real one's choice is followed. */
+    /** Returns whether the model adopts the state machine's keep-alive decision for the sandbox. */
     private static boolean isChosen(final Box box) {
         return box.isChosen || box.function.wasProvisioned;
     }
@@ -190,7 +189,7 @@ final class NaiveCell extends NaiveSweeps {
         }
     }
 
-    /** Other settings count for what is idle when it is looked at next. */
+    /** Stops an expired idle sandbox or schedules its next check. New settings apply only here. */
     private void lookAtKeepAlive(final Box box) {
         final long keepAliveNs = box.function.settings.keepAliveNs();
         final boolean isKept = policy.keepAlive() == KeepAlivePolicy.GREEDY_DUAL && !box.isStale();
@@ -223,7 +222,7 @@ final class NaiveCell extends NaiveSweeps {
         }
     }
 
-    /** Nobody is owed an answer any more; what is placed is waited for. */
+    /** Drops the client's session and cancels its calls. Placed calls stay open for now. */
     void goodbye(final Client client) {
         client.sessionId = 0;
         client.left = true;
@@ -240,7 +239,7 @@ final class NaiveCell extends NaiveSweeps {
         forgetIfDone(client);
     }
 
-    /** A new invocation, in its queue for the moment. */
+    /** Registers a new invocation and queues it, even if this entry will place it. */
     void enqueue(final Invocation invocation, final Request request) {
         invocation.arrivedNs = nowNs;
         request.state = RequestState.OPEN;
@@ -325,7 +324,7 @@ final class NaiveCell extends NaiveSweeps {
         }
     }
 
-    /** A run that goes on under a booking may take as long as it is allowed to. */
+    /** Returns the latest end of a booking, whose current run may still use its full timeout. */
     private long endsByNs(final Invocation invocation) {
         return nowNs
                 + invocation.box.timeoutNs
@@ -345,7 +344,7 @@ final class NaiveCell extends NaiveSweeps {
 
     // ---- workers
 
-    /** Whoever has the name now, or null. */
+    /** Returns the worker that currently has the name, or null. */
     Worker workerNamed(final String name) {
         return workers.values().stream()
                 .filter(one -> one.name.equals(name) && !one.isNameless)
@@ -367,7 +366,7 @@ final class NaiveCell extends NaiveSweeps {
                                 : settings.workerLongGraceNs());
     }
 
-    /** It takes something new, or what is left of it there is stopped. */
+    /** Marks the worker as connected, and stops its sandboxes if its drain deadline has passed. */
     void connected(final Worker worker) {
         worker.link = WorkerLink.CONNECTED;
         heard(worker);
@@ -377,7 +376,7 @@ final class NaiveCell extends NaiveSweeps {
         }
     }
 
-    /** Nothing runs there any more: a new incarnation has come, or it said goodbye. */
+    /** Ends an incarnation on which nothing runs any more, as after a replacement or a Goodbye. */
     void end(final Worker worker) {
         worker.link = WorkerLink.DEAD;
         worker.sessionId = 0;
@@ -386,12 +385,11 @@ final class NaiveCell extends NaiveSweeps {
         worker.sweeps.add(Sweep.END);
     }
 
-    // ---- what workers say
+    // ---- worker events
 
     /**
-     * What ran under a booking: its worker knows it, and ends it from here on.
-     *
-     * @return the booking; null if it is over.
+     * Applies a report of booked runs, after which the worker is responsible for ending the
+     * booking. Returns the booking, or null if it has ended.
      */
     Invocation used(final Worker worker, final Call use) {
         final Box box = worker.boxes.get(use.number("sandboxId"));
@@ -442,7 +440,7 @@ final class NaiveCell extends NaiveSweeps {
             }
         } else if (kind == WorkerEventKind.STOPPED) {
             box.heldSlots().forEach(this::returnHolder);
-            toServe.clear(); // what goes with its sandbox serves nobody first
+            toServe.clear(); // no call has priority when the sandbox is gone
 
             remove(box);
         } else if (box.held.containsKey(number) && box.held.get(number).token == token) {
@@ -497,9 +495,9 @@ final class NaiveCell extends NaiveSweeps {
                 noteRecalled(slot);
                 free(slot);
                 if (unknownSandbox) {
-                    toServe.add(null); // what goes with its sandbox serves nobody first
+                    toServe.add(null); // no call has priority when the sandbox is gone
 
-                    retire(box); // first: a late holder is told what is left of its function
+                    retire(box); // first, since a late holder's rejection depends on it
                     giveBack(holder);
                 } else {
                     giveBack(holder);
@@ -522,7 +520,7 @@ final class NaiveCell extends NaiveSweeps {
         }
     }
 
-    /** Where the booking was told LOST, as its run was stuck, the slot is free from here on. */
+    /** Applies a booking's final event. Also frees the slot of a stuck booking reported as LOST. */
     private void lastWord(final Slot slot, final WorkerEventKind kind, final long lastRun) {
         final Box box = slot.box;
         final Invocation holder = slot.holder;

@@ -18,21 +18,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the twin does with sandboxes and workers: grants, starts, stops, failures, drains. */
+/** The reference model's handling of sandboxes and workers: grants, starts, stops and drains. */
 abstract class NaiveFleet extends NaiveState {
     private static final long FIRST_BACKOFF_NS = 100_000_000L;
     private static final long MAX_BACKOFF_NS = 5_000_000_000L;
     private static final long NO_DEADLINE = Long.MAX_VALUE;
     private static final int AVERAGE_SHIFT = 3;
 
-    /** Functions that may run for longer have no bookings by default. */
+    /** Functions with a longer timeout than this get no bookings by default. */
     private static final long LONGEST_BOOKED_NS = 60_000_000_000L;
 
     final Map<Integer, Long> evacuatedUntilNs = new TreeMap<>();
 
-    // ---- what an operator may set
+    // ---- validation of operator commands
 
-    /** Whether settings are taken, as an operator is told. */
+    /** Returns the expected rejection reason for function settings, or NONE if they are valid. */
     String verdict(final Function before, final FunctionSettings wanted) {
         final Tenant tenant = find(wanted.tenant());
         final long reservedBefore = reserved(tenant, null);
@@ -50,7 +50,7 @@ abstract class NaiveFleet extends NaiveState {
         return isRaised && wanted.provisionedConcurrency() > most ? "PROVISIONED_TOO_HIGH" : "NONE";
     }
 
-    /** Whether a tenant's limit is taken, as an operator is told. */
+    /** Returns the expected rejection reason for a tenant limit, or NONE if it is valid. */
     String verdict(final Tenant tenant, final int limit) {
         final long reserved = reserved(tenant, null);
         return limit < tenant.limit && reserved > 0 && limit - reserved < policy.unreservedFloor()
@@ -60,19 +60,19 @@ abstract class NaiveFleet extends NaiveState {
 
     // ---- functions
 
-    /** The tenant, made where nobody has named it before. */
+    /** Returns the named tenant, creating it on first use. */
     Tenant tenant(final String name) {
         return tenants.computeIfAbsent(
                 name, key -> new Tenant(key, tenants.size(), settings.tenantConcurrency()));
     }
 
-    /** One that nobody has named yet has what every new one has. */
+    /** Returns the named tenant, or an unregistered tenant with default limits. */
     private Tenant find(final String name) {
         final Tenant known = tenants.get(name);
         return known != null ? known : new Tenant(name, 0, settings.tenantConcurrency());
     }
 
-    /** The function as it is now, or null. */
+    /** Returns the named function, or null if it does not exist. */
     Function function(final String tenant, final String name) {
         for (final Function function : find(tenant).functions) {
             if (!function.deleted && function.settings.name().equals(name)) {
@@ -82,7 +82,7 @@ abstract class NaiveFleet extends NaiveState {
         return null;
     }
 
-    /** Only what a sandbox is made of makes a new version. */
+    /** Creates or updates a function. Only changes that affect sandboxes create a new version. */
     Function function(final long id, final FunctionSettings wanted) {
         final Function function =
                 functions.computeIfAbsent(id, key -> new Function(id, tenant(wanted.tenant())));
@@ -113,7 +113,7 @@ abstract class NaiveFleet extends NaiveState {
         forgive(function);
     }
 
-    /** Sandboxes with another number of slots are of a former version. */
+    /** Sets the slots per sandbox. A change makes the existing sandboxes outdated. */
     void setPerSandbox(final Function function, final int slots) {
         if (slots != function.perSandbox && !function.boxes.isEmpty()) {
             newVersion(function, function.settings);
@@ -121,7 +121,7 @@ abstract class NaiveFleet extends NaiveState {
         function.perSandbox = slots;
     }
 
-    /** Of what is deleted or switched off, nothing waits. */
+    /** Rejects the queued invocations of a deleted or disabled function. */
     void clear(final Function function) {
         if (!function.deleted && !function.isOff()) {
             return;
@@ -161,7 +161,7 @@ abstract class NaiveFleet extends NaiveState {
         policy = wanted;
     }
 
-    /** No booking has ended for it: it is answered as if there were none. */
+    /** Ends a call's brief wait for a booking and decides it as if there were no bookings. */
     void hasWaitedBriefly(final Invocation invocation) {
         final Function function = invocation.function;
         invocation.brieflyUntilNs = Long.MAX_VALUE;
@@ -181,8 +181,8 @@ abstract class NaiveFleet extends NaiveState {
     }
 
     /**
-     * The holder ends. Other recalls for its call are withdrawn, without a word where they end
-     * anyway.
+     * Records the end of a recalled booking. Other recalls for the same call are withdrawn,
+     * silently if their bookings are ending anyway.
      */
     void noteRecalled(final Slot slot) {
         if (slot.holder != null && slot.holder.isChosen) {
@@ -195,7 +195,7 @@ abstract class NaiveFleet extends NaiveState {
         }
     }
 
-    /** The stop of a run that outlasts its booking may have been due in this very entry. */
+    /** Allows a stop command for an overdue booking, which may have been due in this entry. */
     void mayHaveStopped(final Box box) {
         if (isStoppedWhenOverdue(box)) {
             perhaps.add("worker " + box.worker.id + " stop " + box.id);
@@ -205,7 +205,7 @@ abstract class NaiveFleet extends NaiveState {
 
     // ---- averages
 
-    /** Runs have ended that took so long each. Of many, only as many count as the average spans. */
+    /** Adds runs of the given duration to the average, at most as many as the average spans. */
     void ran(final Function function, final long runs, final long durationNs) {
         final long takenNs = NaiveLoad.within(durationNs, 0, LoadRules.LONGEST_CALL_NS);
         for (int i = 0; i < Math.min(runs, 1 << AVERAGE_SHIFT); i++) {
@@ -274,7 +274,7 @@ abstract class NaiveFleet extends NaiveState {
         stopIdle(worker);
     }
 
-    /** Past the deadline of a drain, what has got stuck since is told to stop again. */
+    /** Handles a DRAINING event. After the drain deadline, stuck sandboxes are stopped again. */
     void saidDraining(final Worker worker) {
         worker.saidDraining = true;
         stopIdle(worker);
@@ -316,31 +316,28 @@ abstract class NaiveFleet extends NaiveState {
         }
     }
 
-    /** Drains by name and by zone have each their own deadline; the sooner counts. */
+    /** Returns the earlier of the worker's drain deadline and its zone's evacuation deadline. */
     long drainDeadlineNs(final Worker worker) {
         return Math.min(
                 worker.isDrained ? worker.drainUntilNs : NO_DEADLINE,
                 worker.isZoneEvacuated ? evacuatedUntilNs.get(worker.zone) : NO_DEADLINE);
     }
 
-    /**
-     * What starts is started elsewhere; idle ones have nothing to wait for but a replacement, which
-     * the real one chooses.
-     */
+    /** Schedules the stop of starting and idle sandboxes, except those awaiting a replacement. */
     void stopIdle(final Worker worker) {
         if (worker.isConnected()) {
             worker.sweeps.add(Sweep.STOP_IDLE);
         }
     }
 
-    /** It may stay on its draining worker until others are there in its place. */
+    /** Returns whether the sandbox may stay on its draining worker until it is replaced. */
     boolean isToBeReplaced(final Box box) {
         return box.function.settings.provisionedConcurrency() > 0
                 && !box.worker.saidDraining
                 && !isOver(box.worker);
     }
 
-    /** Whether the deadline of its drain has passed. */
+    /** Returns whether the worker's drain deadline has passed. */
     boolean isOver(final Worker worker) {
         return drainDeadlineNs(worker) <= nowNs;
     }
@@ -378,7 +375,7 @@ abstract class NaiveFleet extends NaiveState {
         }
     }
 
-    /** It serves nobody again; calls in a shared one may finish. */
+    /** Takes the sandbox out of service. Calls in a shared sandbox may finish first. */
     void retire(final Box box) {
         if (box.slots == 1 || !box.is(SandboxState.BUSY) || box.held.isEmpty()) {
             stop(box);
@@ -394,12 +391,12 @@ abstract class NaiveFleet extends NaiveState {
         }
     }
 
-    /** Greedy-dual: what keeping it saves, for what it takes. */
+    /** Returns the greedy-dual value: the start time saved per MB by keeping the sandbox. */
     static double value(final Box box) {
         return (double) box.uses * box.function.averageStartNs / box.memoryMb;
     }
 
-    // ---- grants and starts, followed
+    // ---- grants and starts adopted from the state machine
 
     static boolean allowsBookings(final Function function) {
         return function.bookings == BookingMode.ON
@@ -444,7 +441,7 @@ abstract class NaiveFleet extends NaiveState {
         load.startBegan(box);
     }
 
-    /** A payload in chunks may take two minutes. */
+    /** Returns the time allowed for a payload transfer: two minutes if it needs chunks. */
     static long transferNs(final long payloadLength) {
         return payloadLength > 65_536 ? 120_000_000_000L : 0;
     }

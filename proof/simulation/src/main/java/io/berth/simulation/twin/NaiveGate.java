@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The seven conditions of rule 57. While all of them hold, a function gets no further sandbox. If
- * one of them has been false throughout a retry period, its queue is not held.
+ * Checks the seven conditions of rule 57. While all hold, a function waits for CPU and gets no
+ * further sandbox. If one has been false for a whole retry period, its queue must not be held.
  */
 final class NaiveGate {
     private static final String STALLED = "condition 5, the progress";
@@ -28,9 +28,7 @@ final class NaiveGate {
     private final NaiveLoad load;
     private final Choices choices;
 
-    /**
-     * Why the held functions of this entry should not be; those with a reason to be are left out.
-     */
+    /** For each function held in this entry without a valid reason so far, the false condition. */
     private final Map<Function, String> objections = new LinkedHashMap<>();
 
     NaiveGate(final NaiveCell cell) {
@@ -39,7 +37,7 @@ final class NaiveGate {
         choices = new Choices(cell);
     }
 
-    // ---- the conditions; each method returns the first that is false, or null
+    // ---- the conditions; each method returns the first false condition, or null
 
     private String againstHoldOfStart(final Function function, final Worker worker) {
         if (isPaced(function, worker)) {
@@ -60,9 +58,7 @@ final class NaiveGate {
                 : againstHoldOfQueue(function, worker, 0);
     }
 
-    /**
-     * @param arriving 1 if the only request in the queue is not in the real one's yet, else 0.
-     */
+    /** {@code arriving} is 1 if the state machine has not queued the only request yet, else 0. */
     private String againstHoldOfGrant(final Box box, final int arriving) {
         final Function function = box.function;
         if (box.token == 0
@@ -112,9 +108,9 @@ final class NaiveGate {
     }
 
     /**
-     * Whether rule 58 ends the booking as surplus.
+     * Returns whether rule 58 ends the booking as surplus.
      *
-     * @param moreStarts starts of its function in this entry that have not been followed yet.
+     * @param moreStarts the function's starts in this entry that the model has not applied yet.
      */
     boolean isSurplus(final Invocation booking, final int moreStarts) {
         final Function function = booking.function;
@@ -130,7 +126,7 @@ final class NaiveGate {
                 && againstWait(booking, worker, slots, 0) == null;
     }
 
-    /** On a starved worker, a function has one start at a time. */
+    /** Returns whether a start must wait: a CPU-starved worker allows a function one at a time. */
     private boolean isPaced(final Function function, final Worker worker) {
         return worker.available > 0
                 && worker.available < LoadRules.STARVED_CPU
@@ -198,14 +194,14 @@ final class NaiveGate {
         return !one.mayBook || one.mayWait || one.holdsCalls;
     }
 
-    // ---- what the real one does
+    // ---- checks of the state machine's decisions
 
-    /** Before a grant is followed. */
+    /** Checks that the function need not wait for CPU. Call before applying the grant. */
     void checkGrant(final Box box, final boolean isArrival) {
         checkPassed(box.function, againstHoldOfGrant(box, isArrival ? 1 : 0), "gets a sandbox");
     }
 
-    /** Before a start for a waiting call is followed. */
+    /** Checks that the function need not wait for CPU. Call before applying the start. */
     void checkStart(final Function function, final Worker worker) {
         checkPassed(function, againstHoldOfStart(function, worker), "gets a start");
     }
@@ -223,7 +219,7 @@ final class NaiveGate {
         }
     }
 
-    /** The command is applied, and none of the grants and starts that follow it. */
+    /** Collects the held functions. Call after the command, before its grants and starts. */
     void begin() {
         objections.clear();
         for (final Function function : cell.functions.values()) {
@@ -233,7 +229,7 @@ final class NaiveGate {
         }
     }
 
-    /** The real one may have decided to hold a queue at this point of the entry. */
+    /** Accepts each hold that the conditions justify at the current point in the entry. */
     void look() {
         objections.keySet().removeIf(this::mayBeHeld);
     }
@@ -260,7 +256,7 @@ final class NaiveGate {
         return all.contains(null);
     }
 
-    /** After the entry. A tenant at its limit is not served, so its holds are not renewed. */
+    /** Checks holds after the entry. Holds of a tenant at its limit need not be renewed. */
     void checkHolds() {
         look();
         for (final Function function : cell.functions.values()) {

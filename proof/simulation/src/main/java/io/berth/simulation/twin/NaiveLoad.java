@@ -13,15 +13,15 @@ import io.berth.simulation.twin.NaiveRecords.Worker;
 import io.berth.simulation.view.LiveLoad;
 import java.util.stream.Stream;
 
-/** The demand on each worker as rule 55 keeps it, and the terms that the other rules use. */
+/** Models the CPU demand on each worker (rule 55) and derives the terms of the other load rules. */
 final class NaiveLoad {
     /**
-     * Whether the order of everything in this entry can be seen. If not, no choice by load is
-     * judged, and the estimates of the real one are taken over.
+     * Whether the order of all decisions in this entry is known. If not, load-based choices go
+     * unchecked, and the model adopts the state machine's estimates.
      */
     boolean isClear;
 
-    /** More calls had a new share than the real one corrects, and it alone knows which. */
+    /** Whether a CPU share changed for too many calls to track, which stops the model. */
     boolean isLost;
 
     private final NaiveState cell;
@@ -62,7 +62,7 @@ final class NaiveLoad {
         return slowdown(worker, 0);
     }
 
-    /** The slowdown for a call whose own share is part of the demand already. */
+    /** Returns the slowdown of a call whose share {@code own} is already part of the demand. */
     long slowdown(final Worker worker, final int own) {
         if (!isKnown()) {
             return CORE;
@@ -90,7 +90,7 @@ final class NaiveLoad {
         return slowdown(worker) <= LoadRules.FREE_SLOWDOWN;
     }
 
-    /** Whether its own calls leave a core, whatever other programs take. */
+    /** Returns whether the worker's calls leave a core free, ignoring other programs. */
     boolean hasUnclaimedCore(final Worker worker) {
         return (demand(worker) + CORE) * CORE / (worker.cores > 0 ? worker.cores : meanAvailable())
                 <= LoadRules.FREE_SLOWDOWN;
@@ -100,7 +100,7 @@ final class NaiveLoad {
         return fleetAvailable() / reporting().count();
     }
 
-    /** Only the computing part of a call is slowed down. */
+    /** Returns a call's overall slowdown, given that only its computing part is slowed down. */
     static long callSlowdown(final Function function, final long slowdown) {
         final long computing =
                 function.soloNs == 0
@@ -125,7 +125,7 @@ final class NaiveLoad {
         }
     }
 
-    /** The slot loses its holder, or has lost it before. */
+    /** Removes the slot's CPU demand when it loses its holder. Idempotent. */
     void released(final Slot slot) {
         if (slot.isReleased) {
             return;
@@ -138,7 +138,7 @@ final class NaiveLoad {
         slot.isReleased = true;
     }
 
-    /** A slot has come free. Where none is held, nothing is booked. */
+    /** Resets the worker's booked demand if none of its slots is held any more. */
     void freed(final Worker worker) {
         if (worker.boxes.values().stream().allMatch(box -> box.held.isEmpty())) {
             worker.bookedDemand = 0;
@@ -149,12 +149,12 @@ final class NaiveLoad {
         return slot.holder.isBooking() && slot.box.worker.available > 0;
     }
 
-    /** The sandbox is in the list of its worker by now. */
+    /** Adds a start's CPU demand. The sandbox must already be in its worker's list. */
     void startBegan(final Box box) {
         changeStarts(box, 1, 0);
     }
 
-    /** The sandbox is about to change its state or go. */
+    /** Removes a start's CPU demand. Call before the sandbox changes state or is removed. */
     void mayEndStart(final Box box) {
         if (box.is(SandboxState.STARTING)) {
             changeStarts(box, -1, -1);
@@ -178,9 +178,7 @@ final class NaiveLoad {
 
     // ---- reports
 
-    /**
-     * @param unconfirmed commands that the worker had not applied when it reported.
-     */
+    /** Applies a load report; {@code unconfirmed} counts commands the worker had not applied. */
     void report(final Worker worker, final ReportedLoad report, final long unconfirmed) {
         worker.cores = (int) within(report.cores(), LoadRules.LEAST_AVAILABLE, LoadRules.MAX_CORES);
         worker.available =
@@ -225,7 +223,7 @@ final class NaiveLoad {
         }
     }
 
-    // ---- the real one
+    // ---- comparison with the state machine
 
     void compare(final LiveLoad real) {
         for (final Worker worker : cell.workers.values()) {

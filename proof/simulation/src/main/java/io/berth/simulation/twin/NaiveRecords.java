@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Plain records of the twin: what a contract's reader would write down on paper. */
+/** The plain data structures of the reference model. */
 final class NaiveRecords {
     enum WorkerLink {
         CONNECTED,
@@ -38,22 +38,22 @@ final class NaiveRecords {
         SENT
     }
 
-    /** Whether a placement lasts, and its worker has told of it. */
+    /** Whether a placement is a booking and, if so, whether its worker has reported it. */
     enum Booking {
         NO,
         UNHEARD,
         HEARD
     }
 
-    /** What is done to all sandboxes of a worker, some of them in each entry. */
+    /** An operation on all sandboxes of a worker, which is spread over several entries. */
     enum Sweep {
-        /** Its slots stay held while something may run there. */
+        /** The worker was declared dead. Its slots stay held while runs may continue. */
         DEATH,
 
-        /** Nothing runs there: a new incarnation, or Goodbye. */
+        /** Nothing runs on the worker any more, because it was replaced or sent Goodbye. */
         END,
 
-        /** What its report says of them. */
+        /** The sandboxes are reconciled with the worker's report. */
         REPORT,
         STOP_IDLE,
         STOP_ALL
@@ -85,19 +85,19 @@ final class NaiveRecords {
         boolean deleted;
         boolean wasProvisioned;
 
-        /** One had waited for too long when another left the queue, which was not empty since. */
+        /** Whether the queue is in LIFO mode: a call waited too long since it was last empty. */
         boolean isStanding;
 
-        /** Starts that it may command on demand. */
+        /** The rate limit for on-demand starts. */
         NaiveBucket scaleUp;
 
-        /** Starts that may be commanded ahead for it. */
+        /** The rate limit for starts ahead of demand. */
         NaiveBucket provision;
 
-        /** What its starts take, as a moving average. */
+        /** The moving average of the start duration. */
         long averageStartNs;
 
-        /** The same of its runs; -1 before the first. */
+        /** The moving average of the run duration, or -1 before the first run. */
         long averageRunNs;
 
         /** Millicores that a call needs. */
@@ -106,22 +106,22 @@ final class NaiveRecords {
         /** The duration of a call that never waits for a CPU; 0 until it is measured. */
         long soloNs;
 
-        /** Since when its queue has waited for CPU without being empty; 0 if it has not. */
+        /** The time since which the non-empty queue has waited for CPU, or 0 if it has not. */
         long cpuWaitSinceNs;
 
-        /** When a run or start last ended during that wait. */
+        /** The time at which a run or start last ended during the wait for CPU. */
         long progressNs;
 
-        /** When the real one must have decided again to hold its queue; 0 if it is not held. */
+        /** The time by which the state machine must renew the queue's hold, or 0 if not held. */
         long heldUntilNs;
 
-        /** The beginning of the last wait whose way out was counted. */
+        /** The start time of the last CPU wait whose early end was counted for coverage. */
         long countedWaitNs;
 
-        /** No start moves it before this. */
+        /** The earliest time at which a start may move the function to another worker. */
         long moveAtNs;
 
-        /** Since its last good start, or its newest version. */
+        /** The failed starts since the last successful start or new version. */
         Streak failures = new Streak();
 
         long backoffNs;
@@ -142,12 +142,12 @@ final class NaiveRecords {
             return !deleted && settings.reservedConcurrency() != FunctionSettings.NONE_RESERVED;
         }
 
-        /** Switched off by a reservation of nothing. */
+        /** Returns whether the function is disabled by a reserved concurrency of 0. */
         boolean isOff() {
             return !deleted && settings.reservedConcurrency() == 0;
         }
 
-        /** Whoever is next: the first of the highest class, or the last where it is too long. */
+        /** Returns the oldest or newest queued call of the highest priority, or null. */
         Invocation head(final boolean newestFirst) {
             for (final List<Invocation> queue : queues) {
                 if (!queue.isEmpty()) {
@@ -158,11 +158,11 @@ final class NaiveRecords {
         }
     }
 
-    /** Starts of a function that failed one after the other. */
+    /** A series of consecutive failed starts of a function. */
     static final class Streak {
         Worker last;
 
-        /** They failed on two workers: none of them is to blame. */
+        /** Whether starts failed on two workers, so that the function is to blame. */
         boolean isOfFunction;
     }
 
@@ -172,21 +172,21 @@ final class NaiveRecords {
         final int number;
         final long token;
 
-        /** Null: it was told LOST. */
+        /** The invocation in the slot, or null once it has ended as LOST. */
         Invocation holder;
 
         boolean isReportedLost;
 
-        /** Millicores that it adds to the calls of its worker. */
+        /** The millicores that the slot adds to its worker's demand. */
         int charge;
 
-        /** Its worker has last said that runs take most of the booking's time. */
+        /** Whether the worker last reported that runs fill most of the booking's time. */
         boolean isRunning;
 
-        /** Its worker has named a run under the booking. */
+        /** Whether the worker has reported a run under the booking. */
         boolean hasRun;
 
-        /** It is no part of the demand any more. */
+        /** Whether the slot has been removed from the worker's CPU demand. */
         boolean isReleased;
 
         Slot(final Box box, final int number, final long token) {
@@ -207,27 +207,27 @@ final class NaiveRecords {
         SandboxState state = SandboxState.STARTING;
         final int slots;
 
-        /** By number. */
+        /** The held slots, by slot number. */
         final Map<Integer, Slot> held = new TreeMap<>();
 
-        /** That was granted last. */
+        /** The token that was granted last, or 0 if none was. */
         long token;
 
         boolean isRetiring;
         long retiredByNs;
         long sinceNs;
 
-        /** When its keep-alive is looked at. */
+        /** The time of the next keep-alive check. */
         long lookAtNs;
 
-        /** How long it is kept is for the real one to choose. */
+        /** Whether the state machine is free to choose how long the sandbox is kept. */
         boolean isChosen;
 
         long uses;
         double worth;
         long lostUntilNs;
 
-        /** By the newest report of its worker. */
+        /** The latest worker report that lists this sandbox. */
         NaiveReport reportedIn;
 
         boolean isReportedRunning;
@@ -249,7 +249,7 @@ final class NaiveRecords {
             sinceNs = nowNs;
         }
 
-        /** Of those that are due at the same time the lowest comes first (rule 9). */
+        /** Returns the table index. Of simultaneous deadlines the lowest comes first (rule 9). */
         int index() {
             return (int) (id & (CellIds.MAX_INDICES - 1));
         }
@@ -262,7 +262,7 @@ final class NaiveRecords {
             return held.values().stream().map(slot -> slot.holder).filter(Objects::nonNull);
         }
 
-        /** It is busy, and takes one more. */
+        /** Returns whether the sandbox is busy but can take another call. */
         boolean hasRoom() {
             return is(SandboxState.BUSY) && !isRetiring && held.size() < slots;
         }
@@ -275,7 +275,6 @@ final class NaiveRecords {
             return state == one;
         }
 
-        /** It starts, idles or runs. */
         boolean isOfUse() {
             return is(SandboxState.STARTING) || is(SandboxState.IDLE) || is(SandboxState.BUSY);
         }
@@ -296,34 +295,34 @@ final class NaiveRecords {
         Set<String> labels = Set.of();
         WorkerLink link = WorkerLink.CONNECTED;
 
-        /** Another has its name. */
+        /** Whether the incarnation has given up its name, so that a successor can use it. */
         boolean isNameless;
 
-        /** By its own event, which holds as long as it lives. */
+        /** Whether the worker announced a drain, which lasts for the whole incarnation. */
         boolean saidDraining;
 
-        /** By its name, by an operator. */
+        /** Whether an operator has drained the worker by name. */
         boolean isDrained;
 
-        /** When what is left there is stopped, by its name. */
+        /** The deadline of the operator's drain, at which the remaining sandboxes are stopped. */
         long drainUntilNs;
 
         boolean isDrainOver;
         boolean isZoneEvacuated;
         double clock;
 
-        /** It is not known which idle sandboxes made way and which had been idle for long. */
+        /** Whether {@code clock} is unreliable, as evictions could not be told from expiries. */
         boolean isClockUnclear;
 
-        /** What is left to be done to its sandboxes. */
+        /** The sweeps that are still pending for the worker's sandboxes. */
         final Set<Sweep> sweeps = EnumSet.noneOf(Sweep.class);
 
-        /** Failed starts in a row that speak against it. */
+        /** The consecutive failed starts that count against the worker. */
         final List<Streak> failures = new ArrayList<>();
 
         long suspectUntilNs;
 
-        /** Millicores by its last report; 0 if it has made none. */
+        /** The available millicores in the last load report, or 0 before the first report. */
         int available;
 
         int cores;
@@ -339,10 +338,10 @@ final class NaiveRecords {
         long lastEventApplied;
         long lastCommandIssued;
 
-        /** It has said so in this registration. */
+        /** Whether the worker has announced support for bookings in this registration. */
         boolean takesBookings;
 
-        /** It is not dead before its last long lease is surely over. */
+        /** The latest expiry of the worker's long lease; it is not declared dead earlier. */
         long leasedUntilNs;
 
         NaiveReport report = new NaiveReport(0, 0, 0);
@@ -393,7 +392,7 @@ final class NaiveRecords {
         }
     }
 
-    /** What a worker says it holds, as far as it has come. */
+    /** The progress of a worker's chunked report of its sandboxes. */
     static final class NaiveReport {
         final long id;
         final long lastCommand;
@@ -471,7 +470,7 @@ final class NaiveRecords {
         long arrivedNs;
         long deadlineAtNs;
 
-        /** Without mayWait, until then what bookings hold may come free. */
+        /** The time until which a call without mayWait waits for a booking to free a slot. */
         long brieflyUntilNs = Long.MAX_VALUE;
 
         boolean mayWait;
@@ -483,39 +482,39 @@ final class NaiveRecords {
         boolean revoking;
         Cancelling cancelling = Cancelling.NO;
 
-        /** Its client may use a placement for run after run. */
+        /** Whether the client may use the placement for several consecutive runs. */
         boolean mayBook;
 
-        /** Its client keeps no more requests open than it has had calls waiting. */
+        /** Whether the client keeps no more requests open than it has had calls waiting. */
         boolean holdsCalls;
 
         Booking booking = Booking.NO;
 
-        /** For a call that waits; its worker may have said that the run goes on. */
+        /** Whether the booking is recalled for a queued call. Its current run may continue. */
         boolean isRecalled;
 
-        /** Its worker was cut off since: the recall may have been withdrawn unheard. */
+        /** Whether the worker was disconnected since the recall, so a withdrawal may be unseen. */
         boolean isRecallUnclear;
 
         boolean isToldToRun;
 
-        /** The only call for which it can have been recalled, or null. */
+        /** The call for which the booking was recalled, or null if that is not certain. */
         Invocation recalledFor;
 
-        /** When it is revoked, and what outlasts it stopped, is for the real one to choose. */
+        /** Whether the state machine may choose when to revoke the booking and stop its run. */
         boolean isChosen;
 
-        /** When a booking that was told to end must have ended. */
+        /** The deadline by which a revoked or cancelled booking must end. */
         long endsByNs;
 
-        /** It has not ended in time, and its shared sandbox has retired for that. */
+        /** Whether the invocation missed its end deadline, which retired its shared sandbox. */
         boolean isOverdue;
 
         boolean isBooking() {
             return booking != Booking.NO;
         }
 
-        /** Its worker was told to end it, now or with its run. */
+        /** Returns whether the worker was told to revoke or cancel the placement. */
         boolean isToEnd() {
             return revoking || cancelling == Cancelling.SENT;
         }

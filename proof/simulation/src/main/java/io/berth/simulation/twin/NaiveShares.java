@@ -12,15 +12,15 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 
 /**
- * The fair shares of rule 60. Evictions, grants and starts change them within an entry, in an order
- * that cannot be seen. So the twin notes them at several points, and judges by their bounds.
+ * Models the fair shares of rule 60. Evictions, grants and starts change them within an entry in an
+ * unknown order, so the model samples them at several points and checks against their bounds.
  */
 final class NaiveShares {
     private static final int LEVEL = 3;
     private static final long KEPT_NS = 5 * SECOND;
     private static final long LAST_KEPT_NS = 60 * SECOND;
 
-    /** The values that were noted for a tenant in this entry. */
+    /** The range of a tenant's values that were sampled in this entry. */
     private static final class Noted {
         private final LongSummaryStatistics heldMb = new LongSummaryStatistics();
         private final LongSummaryStatistics weight = new LongSummaryStatistics();
@@ -78,7 +78,7 @@ final class NaiveShares {
         return heldMb(tenant) > 0 || cell.queued(tenant) > 0 ? tenant.weight : 0;
     }
 
-    /** Whether a call without mayWait waits for the first sandbox of the function now. */
+    /** Returns whether a call without mayWait would now wait for the function's first sandbox. */
     boolean waitsForRoom(final Function function) {
         final Tenant tenant = function.tenant;
         final int memoryMb = function.settings.memoryMb();
@@ -97,7 +97,7 @@ final class NaiveShares {
                 && cell.healthy(function).anyMatch(w -> w.memoryMb >= memoryMb && w.freeMb() >= 0);
     }
 
-    /** Whether the sandbox may have been kept from the function at some point of this entry. */
+    /** Returns whether the sandbox may have been protected from the claimant in this entry. */
     boolean mayBeKept(final Box box, final Function claimant) {
         return cell.level >= LEVEL
                 && box.function.tenant != claimant.tenant
@@ -105,7 +105,7 @@ final class NaiveShares {
                 && mayBeWithin(box.function.tenant, claimant.tenant, 0);
     }
 
-    /** Whether a sandbox that was idle had to be kept from the function throughout this entry. */
+    /** Returns whether the idle sandbox was protected from the claimant throughout this entry. */
     boolean isSurelyKept(final Box box, final Function claimant) {
         final long keptNs = box.function.boxes.size() == 1 ? LAST_KEPT_NS : KEPT_NS;
         return cell.level >= LEVEL
@@ -159,7 +159,7 @@ final class NaiveShares {
                             ? 0
                             : (other == claimant ? values.weight : values.activeWeight).getMax();
         }
-        // Its starts in this entry may have come before its stops.
+        // The tenant's starts in this entry may have preceded its stops.
         final long stoppedMb =
                 cell.stoppedIdle.stream()
                         .filter(b -> b.function.tenant == tenant)

@@ -29,14 +29,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What the twin holds, what can be read off it, what it says, and how invocations end. */
+/** The reference model's state, its queries, its expected outputs and the ending of invocations. */
 abstract class NaiveState {
-    /** Of more sandboxes the real one looks at the first alone. */
+    /** The state machine examines at most this many sandboxes for one decision. */
     static final int FEW = 16;
 
     private static final long LAST_RUN_UNKNOWN = -1;
 
-    /** Null before the cell has some. */
+    /** The cluster settings, or null before the cluster is initialised. */
     CellSettings settings;
 
     PolicySettings policy;
@@ -44,52 +44,52 @@ abstract class NaiveState {
     final Map<Long, Function> functions = new LinkedHashMap<>();
     final Map<Long, Worker> workers = new LinkedHashMap<>();
 
-    /** In the order in which they were started. */
+    /** All sandboxes by ID, in start order. */
     final Map<Long, Box> boxes = new LinkedHashMap<>();
 
     final Map<Long, Client> clients = new LinkedHashMap<>();
     final Map<Long, Invocation> open = new LinkedHashMap<>();
 
-    /** Answers to clients and workers and commands that this entry must cause, as text. */
+    /** The responses and worker commands that this entry must produce, as text. */
     final List<String> expected = new ArrayList<>();
 
-    /** Those of them that may not be said: the real one may have done it before, unheard. */
+    /** Expected outputs that may be missing, since they may have been issued earlier, unseen. */
     final Set<String> perhaps = new HashSet<>();
 
-    /** Sandboxes whose recalled booking ended in this entry: the call comes first of all. */
+    /** Sandboxes whose recalled booking ended in this entry. The recalling call has priority. */
     final Set<Box> recalledFree = new HashSet<>();
 
-    /** Those for whom they were recalled, where that is known. */
+    /** The calls for which those bookings were recalled; a null element stands for unknown. */
     final Set<Invocation> toServe = new HashSet<>();
 
-    /** Sandboxes that have gone in this entry. */
+    /** The IDs of the sandboxes that were removed in this entry. */
     final Set<Long> gone = new HashSet<>();
 
-    /** Those whose time was over in this entry, by client and slot. */
+    /** The invocations whose deadline expired in this entry, by client ID and request slot. */
     final Map<String, Late> late = new LinkedHashMap<>();
 
     long nowNs;
     long term;
 
-    /** The feature level in force. */
+    /** The current feature level. */
     int level;
 
     final NaiveLoad load = new NaiveLoad(this);
     final NaiveShares shares = new NaiveShares(this);
 
-    /** Is told what the rules of load do. */
+    /** Receives load-based decisions for the coverage counts. */
     Consumer<LoadEvent> count;
 
-    /** Idle sandboxes that the real one has stopped at some point of this entry. */
+    /** Idle sandboxes that the state machine stopped at some point in this entry. */
     final List<Box> stoppedIdle = new ArrayList<>();
 
-    /** What the real one holds after the entry, which says how far its sweeps have come. */
+    /** The state machine's state after the entry, which shows the progress of its sweeps. */
     StateView after;
 
-    /** What the real one said to the entry. */
+    /** The state machine's outputs for the entry. */
     List<Call> said;
 
-    /** Whether it has said something of this name with this number in it. */
+    /** Returns whether the entry has an output with the given name and parameter value. */
     boolean says(final String name, final String parameter, final long number) {
         return said.stream()
                 .anyMatch(one -> one.name().equals(name) && one.number(parameter) == number);
@@ -120,7 +120,7 @@ abstract class NaiveState {
                 .sum();
     }
 
-    /** What the functions of a tenant reserve, but for one of them. */
+    /** Returns the tenant's total reserved concurrency, excluding {@code butFor}. */
     long reserved(final Tenant tenant, final Function butFor) {
         return tenant.functions.stream()
                 .filter(f -> f != butFor && f.isReserved())
@@ -132,7 +132,7 @@ abstract class NaiveState {
         return tenant.functions.stream().mapToLong(Function::queued).sum();
     }
 
-    /** How many more slots the function could get now. */
+    /** Returns how many more slots the function could get now. */
     long grantable(final Function function) {
         final Tenant tenant = function.tenant;
         final long ofTenant = tenant.limit - inFlight(tenant);
@@ -147,12 +147,12 @@ abstract class NaiveState {
         return !function.isOff() && grantable(function) > 0;
     }
 
-    /** The limit that keeps the function from one more slot, as a rejection tells it. */
+    /** Returns the limit that denies the function another slot, as a rejection reports it. */
     Limit limit(final Function function) {
         return limit(function, 0);
     }
 
-    /** The same where so many calls that wait count as if they held slots. */
+    /** Returns the limit that applies if {@code waiting} queued calls count as holding slots. */
     Limit limit(final Function function, final long waiting) {
         final Tenant tenant = function.tenant;
         if (function.isOff()) {
@@ -176,22 +176,22 @@ abstract class NaiveState {
                 Math.max(0, tenant.limit - reserved(tenant, null)));
     }
 
-    /** A limit as a rejection tells it. */
+    /** A limit as a rejection reports it. */
     record Limit(String reason, long owner, long current, long allowed) {}
 
     /**
-     * What may have kept one waiting until its deadline.
+     * The possible reasons why an invocation was still queued at its deadline.
      *
-     * @param limit the one that it was for certain, or null.
-     * @param rate of the function's starts, or null where that is not known.
-     * @param areLabelsCarried by any worker.
-     * @param isHeld whether its function was waiting for CPU.
+     * @param limit the concurrency limit that was certainly the reason, or null.
+     * @param rate the function's scale-up rate limit, or null if its level is unknown.
+     * @param areLabelsCarried whether any worker has the function's labels.
+     * @param isHeld whether the function was waiting for CPU.
      */
     record Late(Limit limit, Limit rate, boolean areLabelsCarried, boolean isHeld) {}
 
     // ---- waiting
 
-    /** Whether one has waited for so long, since it was last empty, that the newest comes first. */
+    /** Returns whether the queue is LIFO, because a call waited too long since it was empty. */
     boolean isStanding(final Function function) {
         if (function.isStanding) {
             return true;
@@ -235,12 +235,12 @@ abstract class NaiveState {
         return list.isEmpty() ? Set.of() : Set.of(list.split(","));
     }
 
-    /** Whether the worker could take one more start of the function. */
+    /** Returns whether the worker can take one more start of the function. */
     boolean fits(final Worker worker, final Function function) {
         return hasRoom(worker, function) && hasStartSlot(worker, function);
     }
 
-    /** Whether the function may run there, whatever is free. */
+    /** Returns whether the function may run on the worker, regardless of free capacity. */
     boolean mayServe(final Worker worker, final Function function) {
         return worker.isActive()
                 && !isBarred(worker, function)
@@ -255,7 +255,7 @@ abstract class NaiveState {
                 && worker.usedMb() + function.settings.memoryMb() <= worker.memoryMb;
     }
 
-    /** A faulty worker is tried only if all are. */
+    /** Returns whether the worker is faulty while some active worker is not. */
     boolean isBarred(final Worker worker, final Function function) {
         return isFaulty(worker, function)
                 && workers.values().stream().anyMatch(w -> w.isActive() && !w.isFaulty);
@@ -272,20 +272,20 @@ abstract class NaiveState {
         return starting < (isSuspect(worker, function) ? 1 : settings.maxStartsPerWorker());
     }
 
-    /** The workers that may serve the function and are not suspect. */
+    /** Returns the workers that may serve the function and are not suspect. */
     Stream<Worker> healthy(final Function function) {
         return workers.values().stream()
                 .filter(w -> mayServe(w, function) && !isSuspect(w, function));
     }
 
-    /** Whether a healthy worker takes the start once others have ended there (rule 59). */
+    /** Returns whether a healthy worker has capacity but awaits other starts (rule 59). */
     boolean lacksOnlyStartSlot(final Function function) {
         return level >= LoadRules.LEVEL
                 && healthy(function)
                         .anyMatch(w -> hasRoom(w, function) && !hasStartSlot(w, function));
     }
 
-    /** Whether evictions on a healthy worker may make room, or may be doing so already. */
+    /** Returns whether evictions on a healthy worker could free capacity or are in progress. */
     boolean mayMakeRoomOnHealthy(final Function function) {
         return level >= LoadRules.LEVEL
                 && (count(boxes.values(), SandboxState.STOPPING) > 0
@@ -297,20 +297,20 @@ abstract class NaiveState {
                                                                 >= function.settings.memoryMb()));
     }
 
-    /** Whether a healthy worker will have room for certain, so that suspect ones are spared. */
+    /** Returns whether a healthy worker will surely have capacity, ruling out suspect workers. */
     boolean surelyAwaitsHealthy(final Function function) {
         return lacksOnlyStartSlot(function)
                 || healthy(function).anyMatch(w -> surelyMakesRoom(w, function));
     }
 
-    /** Whether it could serve until the grants of this entry, which may have taken it. */
+    /** Returns whether the sandbox was in the warm pool before this entry's grants. */
     boolean wasPooled(final Box box) {
         return isPooled(box)
                 || after.held().values().stream()
                         .anyMatch(slot -> slot.sandboxId() == box.id && slot.token() > box.token);
     }
 
-    /** Whether evictions there make room for certain: nothing that must stay is counted. */
+    /** Returns whether evicting only unprotected sandboxes frees enough capacity on the worker. */
     boolean surelyMakesRoom(final Worker worker, final Function function) {
         final int idleMb =
                 worker.idleMb(
@@ -329,13 +329,13 @@ abstract class NaiveState {
                         >= function.settings.memoryMb();
     }
 
-    /** On a worker that was drained it may still wait for those that replace it. */
+    /** Returns whether the state machine has the sandbox in its warm pool after the entry. */
     boolean isPooled(final Box box) {
         final LiveSandbox real = after.sandboxes().get(box.id);
         return real != null && real.pooled();
     }
 
-    /** Of what is to be kept started, how many there are. */
+    /** Counts the sandboxes that count towards the function's provisioned concurrency. */
     long allocated(final Function function) {
         long count = 0;
         for (final Box box : function.boxes) {
@@ -354,14 +354,14 @@ abstract class NaiveState {
         return worker.suspectUntilNs > nowNs || isFaulty(worker, function);
     }
 
-    /** A fault of the host concerns only processes. */
+    /** A host fault affects only functions that run in process sandboxes. */
     private static boolean isFaulty(final Worker worker, final Function function) {
         return worker.isFaulty && function.settings.kind() == SandboxKind.PROCESS;
     }
 
     // ---- sandboxes
 
-    /** Warm sandboxes of a function, most recently used first. */
+    /** Returns the function's warm sandboxes, most recently used first. */
     List<Box> warm(final Function function) {
         return function.boxes.stream()
                 .filter(
@@ -393,7 +393,7 @@ abstract class NaiveState {
         }
     }
 
-    // ---- ends
+    // ---- outcomes
 
     void rejectLate(final Invocation invocation) {
         final Function function = invocation.function;
@@ -412,19 +412,19 @@ abstract class NaiveState {
         reject(invocation, isFailing ? "START_FAILED" : "DEADLINE");
     }
 
-    /** The real one has stopped it under its booking, at some point of this entry. */
+    /** Returns whether this entry stopped the sandbox because its booking was overdue. */
     boolean isStoppedByChoice(final Box box) {
         final LiveSandbox real = after.sandboxes().get(box.id);
         return isStoppedWhenOverdue(box) && real != null && real.state() == SandboxState.STOPPING;
     }
 
-    /** A shared one that is busy retires instead. */
+    /** Returns whether an overdue booking stops the sandbox. A busy shared one retires instead. */
     static boolean isStoppedWhenOverdue(final Box box) {
         return box.is(box.slots == 1 ? SandboxState.BUSY : SandboxState.STUCK)
                 && box.holders().anyMatch(holder -> holder.isBooking() && holder.isChosen);
     }
 
-    /** Whether the real one has told the client so in this entry. */
+    /** Returns whether this entry's outputs reject the invocation with the given reason. */
     boolean isRejected(final Invocation invocation, final String reason) {
         return invocation.client != null
                 && said.stream()
@@ -518,7 +518,7 @@ abstract class NaiveState {
         }
     }
 
-    /** It was right to say so, though nothing is left of the placement. */
+    /** Accepts a revoke command that was valid although its placement has ended since. */
     void mayRevoke(final Call revoke) {
         expected.add("worker " + revoke.number("workerId") + " revoke " + revoke.number("token"));
     }
@@ -529,7 +529,7 @@ abstract class NaiveState {
         }
     }
 
-    /** Whether the function has slots of its own, or shares what its tenant has not reserved. */
+    /** Returns whether the settings reserve concurrency instead of using the tenant's pool. */
     static boolean isReserving(final FunctionSettings settings) {
         return settings.reservedConcurrency() != FunctionSettings.NONE_RESERVED;
     }

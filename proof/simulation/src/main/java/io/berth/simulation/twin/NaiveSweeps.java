@@ -11,14 +11,14 @@ import io.berth.simulation.view.LiveSandbox;
 import java.util.List;
 
 /**
- * What is done to all sandboxes of a worker. The real one does a bounded amount of it in each
- * entry; the twin follows how far it has come.
+ * Models sweeps, the operations on all sandboxes of a worker. The state machine does a bounded part
+ * in each entry, and the reference model follows its progress.
  */
 abstract class NaiveSweeps extends NaiveFleet {
-    /** Whether the real one may bury sandboxes partly before the command, and partly after it. */
+    /** Whether a dead worker's sweep may run partly before and partly after the command. */
     boolean hasBuriedMany;
 
-    /** Before the command of an entry and after it. */
+    /** Advances all pending sweeps. Runs before and after the command of each entry. */
     void sweep() {
         for (final Worker worker : List.copyOf(workers.values())) {
             List.copyOf(worker.sweeps).forEach(what -> sweep(worker, what));
@@ -38,16 +38,13 @@ abstract class NaiveSweeps extends NaiveFleet {
         forgetIfEmpty(worker);
     }
 
-    /** Null where it is gone. */
+    /** Returns the sandbox's state in the state machine, or null if it was removed. */
     SandboxState realState(final Box box) {
         final LiveSandbox real = after.sandboxes().get(box.id);
         return real == null ? null : real.state();
     }
 
-    /**
-     * Whether the real one has come to the sandbox: it does a bounded amount in each entry, and has
-     * done all where it is at rest.
-     */
+    /** Returns whether the state machine's unfinished sweep has already reached the sandbox. */
     private boolean isVisited(final Box box, final Sweep what) {
         final SandboxState real = realState(box);
         return real == null
@@ -77,7 +74,7 @@ abstract class NaiveSweeps extends NaiveFleet {
                 || after.sandboxes().get(box.id).retiring();
     }
 
-    /** What the drain was for may have been taken back before the sweep has come to it. */
+    /** Returns whether the drain stops the sandbox. A drain may be undone during its sweep. */
     private boolean isToGo(final Box box) {
         return box.worker.isDraining()
                 && (box.is(SandboxState.STARTING)
@@ -106,7 +103,7 @@ abstract class NaiveSweeps extends NaiveFleet {
         }
     }
 
-    /** Its holder is told; the slot stays held. */
+    /** Ends the slot's invocation as LOST. The slot stays held. */
     void lose(final Slot slot) {
         load.released(slot);
         final Invocation holder = slot.holder;
@@ -148,9 +145,7 @@ abstract class NaiveSweeps extends NaiveFleet {
 
     // ---- reports
 
-    /**
-     * @return whether this part is the next of a report, so that what it says counts.
-     */
+    /** Starts a report chunk. Returns false if it is out of sequence and must be ignored. */
     boolean report(final Worker worker, final NaiveReport part, final int chunk) {
         if (chunk == 0) {
             worker.report = part;
@@ -190,7 +185,7 @@ abstract class NaiveSweeps extends NaiveFleet {
         }
     }
 
-    /** The report is whole. What was commanded before it and is not in it is gone. */
+    /** Completes a report. Sandboxes that were started before it but are not listed are gone. */
     void judge(final Worker worker) {
         worker.report.nextChunk = -1;
         worker.sweeps.add(Sweep.REPORT);

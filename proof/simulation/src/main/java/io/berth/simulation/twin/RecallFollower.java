@@ -21,35 +21,34 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Whose booking ends for whom (rule 47). The real one chooses, as it alone knows for which call it
- * recalls; here each recall must have been allowed for some call that waits, and nobody who has no
- * slot may wait for a while without one.
+ * Checks recalls of bookings (rule 47). The outputs do not show which call a recall is for, so each
+ * recall must be allowed for some queued call. A client without a slot must not wait long without
+ * causing a recall.
  */
 final class RecallFollower {
     private static final long SHORTEST_TURN_NS = 5_000_000L;
 
-    /** What is to be recalled is recalled within this. */
+    /** The time within which a required recall must be issued. */
     private static final long PATIENCE_NS = 1_000_000_000L;
 
-    /** Of more the real one looks at the first alone. */
+    /** The state machine examines at most this many candidates for a recall. */
     private static final int FEW = 48;
 
     private final NaiveCell cell;
 
-    /** Calls that waited when the entry was applied, some of which have been served since. */
+    /** The calls that were queued after the entry's command, including those placed since. */
     private final Set<Invocation> waited = new HashSet<>();
 
-    /** Tokens of bookings whose end was for the real one to choose when the entry came. */
+    /** Tokens of the bookings that the state machine was free to revoke before this entry. */
     private final Set<Long> chosenBefore = new HashSet<>();
 
-    /** Since when something is to be recalled that is not: for a call, or a booking for good. */
+    /** For each queued call or booking, the time since which a recall or revoke has been due. */
     private final Map<Invocation, Long> dueSinceNs = new HashMap<>();
 
     RecallFollower(final NaiveCell cell) {
         this.cell = cell;
     }
 
-    /** Before an entry. */
     void beginEntry() {
         chosenBefore.clear();
         for (final Invocation one : cell.open.values()) {
@@ -59,7 +58,7 @@ final class RecallFollower {
         }
     }
 
-    /** The entry is applied, and no grant of it followed yet. */
+    /** Collects the queued calls. Call after the entry's command, before its grants. */
     void begin() {
         waited.clear();
         final Map<Function, Boolean> isAbove = new HashMap<>();
@@ -72,13 +71,13 @@ final class RecallFollower {
                         isAbove.computeIfAbsent(one.function, f -> isAboveLimit(f, slot -> true));
                 one.isRecallUnclear |= one.isRecalled && !one.box.worker.isConnected();
                 if (one.isRecallUnclear) {
-                    one.recalledFor = null; // it may be withdrawn unheard
+                    one.recalledFor = null; // the recall may be withdrawn unseen
                 }
             }
         }
     }
 
-    // ---- what the real one commands
+    // ---- the state machine's commands
 
     void follow(final Call command) {
         final Invocation booking = holderOf(command.number("token"));
@@ -96,13 +95,13 @@ final class RecallFollower {
                 if (booking != null && booking.isChosen && !booking.revoking) {
                     cell.revoke(booking);
                 } else if (booking == null && chosenBefore.contains(command.number("token"))) {
-                    cell.mayRevoke(command); // before the event that ended it
+                    cell.mayRevoke(command); // issued before the event that ended the booking
                 }
             }
         }
     }
 
-    /** A booking that was revoked while its worker was away is first heard of by a repeat. */
+    /** Applies a revoke that is first seen as a retransmission, as its worker was disconnected. */
     void followRepeatedRevoke(final Call revoke) {
         final Invocation booking = holderOf(revoke.number("token"));
         if (booking != null && booking.isChosen) {
@@ -128,7 +127,7 @@ final class RecallFollower {
         check(command.number("turnNs") >= SHORTEST_TURN_NS, "too short a turn", command);
         final List<Invocation> served = new ArrayList<>();
         for (final Invocation one : waited) {
-            // Whether it is for none, one or several is all that counts.
+            // Only the distinction between none, one and several calls matters.
             if (served.size() < 2 && mayGiveWay(booking, one)) {
                 served.add(one);
             }
@@ -142,7 +141,7 @@ final class RecallFollower {
         booking.recalledFor = served.size() == 1 ? served.get(0) : null;
     }
 
-    /** Whether the client of the booking keeps enough, as far as it can be seen. */
+    /** Returns whether the booking's client may have enough slots to give one to the call. */
     private boolean mayGiveWay(final Invocation booking, final Invocation waiting) {
         if (isSameClient(booking, waiting)) {
             return !waiting.mayBook;
@@ -155,7 +154,7 @@ final class RecallFollower {
         return one.client == other.client && one.function == other.function;
     }
 
-    /** Bookings of the same client and function that nobody recalls, and are not new. */
+    /** Counts the client's bookings of the function that are not recalled, ending or new. */
     private long leastShare(final Invocation waiting) {
         long share = 0;
         for (final Invocation one : cell.open.values()) {
@@ -171,14 +170,14 @@ final class RecallFollower {
         return share;
     }
 
-    /** Also those that wait, of which each may be about to get one. */
+    /** Counts the client's open calls of the function, since queued ones may soon get a slot. */
     private long mostShare(final Client client, final Function function) {
         return cell.open.values().stream()
                 .filter(one -> one.client == client && one.function == function)
                 .count();
     }
 
-    /** Where one call waits alone and nothing else is recalled, nothing is left to choose. */
+    /** Checks that the oldest booking is recalled if one call waits and no other recall is open. */
     private void checkOldest(final Invocation booking, final Call command) {
         if (waited.size() != 1 || cell.inFlight(booking.function.tenant) > FEW) {
             return;
@@ -201,7 +200,7 @@ final class RecallFollower {
         }
     }
 
-    /** It could be recalled, and a slot of its function would come free. */
+    /** Returns whether the booking could be recalled to free a usable slot of its function. */
     private static boolean isOpen(final Invocation one) {
         return one.placed
                 && one.isBooking()
@@ -211,7 +210,7 @@ final class RecallFollower {
                 && !one.box.isStale();
     }
 
-    /** The first recalled booking that ends serves the call, before all others that wait. */
+    /** Checks that a slot freed by a recall goes to the call for which it was recalled. */
     void checkServed() {
         for (final Invocation first : cell.toServe) {
             if (first == null || first.placed || !cell.open.containsKey(first.id)) {
@@ -222,14 +221,14 @@ final class RecallFollower {
                         !one.placed
                                 || one.function != first.function
                                 || cell.toServe.contains(one)
-                                || cell.toServe.contains(null), // for whom is not known
+                                || cell.toServe.contains(null), // null: the call is unknown
                         "gets a slot that was recalled for another, " + first.id,
                         one.id);
             }
         }
     }
 
-    // ---- for good
+    // ---- bookings that must end
 
     private static boolean isToEndForGood(final Invocation booking) {
         return booking.box.isStale()
@@ -238,7 +237,7 @@ final class RecallFollower {
                 || booking.box.worker.isDraining();
     }
 
-    /** Whether such slots are more than its reservation allows, or the pool that it shares. */
+    /** Returns whether the matching slots exceed the function's reservation or shared pool. */
     private boolean isAboveLimit(final Function function, final Predicate<Slot> counts) {
         long left =
                 function.isReserved()
@@ -263,7 +262,7 @@ final class RecallFollower {
                 && slot.box.worker.isConnected();
     }
 
-    /** A run that outlasts its booking is stopped, when the real one says. */
+    /** Applies the state machine's stops of sandboxes whose run outlasted its booking. */
     void followStops() {
         for (final Box box : List.copyOf(cell.boxes.values())) {
             if (cell.isStoppedByChoice(box)) {
@@ -272,9 +271,9 @@ final class RecallFollower {
         }
     }
 
-    // ---- what must be recalled
+    // ---- required recalls
 
-    /** Nothing is under way: whatever is to be recalled has been, or is soon. */
+    /** Checks that required recalls and revokes are timely. No sweep may be pending. */
     void checkRecalled(final StateView state) {
         dueSinceNs.keySet().retainAll(cell.open.values());
         final boolean isContended =
@@ -309,7 +308,7 @@ final class RecallFollower {
                 && !one.box.is(SandboxState.STOPPING);
     }
 
-    /** Nobody waits any more. */
+    /** Returns whether the booking is still recalled although no call is queued. */
     private boolean isRecalledInVain(final Invocation one) {
         return one.isRecalled
                 && !one.isRecallUnclear
@@ -318,8 +317,8 @@ final class RecallFollower {
     }
 
     /**
-     * Its client has no slot of the function and no other call that waits for one, all are booked,
-     * and none is about to come free.
+     * Returns whether the call needs a recall: it is its client's only call of the function, a
+     * booking could be recalled, and no slot is about to become free.
      */
     private boolean isNeglected(final Invocation waiting) {
         final Function function = waiting.function;

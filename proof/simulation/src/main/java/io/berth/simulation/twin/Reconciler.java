@@ -27,13 +27,13 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * After each entry: follows the real one's grants, starts and evictions into the twin where they
- * were legal, then compares answers, commands, slots and invocations.
+ * Runs after each entry: checks the state machine's grants, starts and evictions, applies them to
+ * the reference model, and then compares responses, commands, slots and invocations.
  */
 final class Reconciler {
     private static final long LONGEST_BOOKING_NS = 30_000_000_000L;
 
-    /** What may keep an invocation waiting beside the limits. */
+    /** The reasons, other than concurrency limits, for which an invocation may stay queued. */
     private static final Set<String> CAUSES =
             Set.of(
                     "SCALE_UP_RATE",
@@ -54,10 +54,10 @@ final class Reconciler {
     private final StopFollower stops;
     private final GrantFollower grants;
 
-    /** Commands that say which bookings the real one chose to end. */
+    /** The commands that show which bookings the state machine chose to end. */
     private final List<Call> toFollow = new ArrayList<>();
 
-    /** No sweep was under way before or after the entry: every idle sandbox is in its pool. */
+    /** Whether no sweep was pending before or after the entry, so all idle sandboxes are pooled. */
     private boolean isSettled;
 
     private boolean wasAtRest;
@@ -77,7 +77,7 @@ final class Reconciler {
         return grants.placements();
     }
 
-    /** Before an entry. */
+    /** Resets the per-entry state. Call before each entry. */
     void begin() {
         isSettled = wasAtRest && cell.after.isAtRest();
         wasAtRest = cell.after.isAtRest();
@@ -96,7 +96,7 @@ final class Reconciler {
         cell.late.clear();
     }
 
-    /** A start ahead comes before the command, and a grant without a message at any point. */
+    /** Returns whether prewarming or an unannounced grant hides the order of a start. */
     private boolean hasUnorderedStart() {
         for (final Call start : cell.said) {
             if (start.name().equals("startSandbox")
@@ -116,9 +116,7 @@ final class Reconciler {
         return false;
     }
 
-    /**
-     * @param refused the function of a request that was rejected for want of room, or null.
-     */
+    /** Checks an entry; {@code refused} is the function rejected for lack of capacity, or null. */
     void reconcile(final List<Call> entry, final StateView state, final Function refused) {
         starts.begin();
         recalls.begin();
@@ -126,7 +124,7 @@ final class Reconciler {
         final BooleanSupplier isRoomShort =
                 () -> refused != null || cell.functions.values().stream().anyMatch(stops::isShort);
         sharing.followRetirements(isRoomShort);
-        recalls.followStops(); // what was due, before the starts that make up for it
+        recalls.followStops(); // due stops precede the starts that replace them
         cell.shares.note();
         stops.follow(refused);
         cell.shares.note();
@@ -156,7 +154,7 @@ final class Reconciler {
     }
 
     /**
-     * Follows grants and starts in their order, as each changes the load. Returns what was said.
+     * Applies grants and starts in order, as each changes the load. Returns the outputs as text.
      */
     private List<String> followSaid(final Call command) {
         final List<String> actual = new ArrayList<>();
@@ -187,7 +185,7 @@ final class Reconciler {
                     if (message.has("commandNumber") && isNew(message)) {
                         onCommand(message, actual, isUnanswered);
                     } else if (message.name().equals("stopSandbox")) {
-                        // One that was due just before a welcome comes as a repeat.
+                        // A stop that was due just before a welcome appears as a retransmission.
                         cell.perhaps.add(workerText(message, "stop ", "sandboxId"));
                     } else if (message.name().equals("revokeToken")) {
                         recalls.followRepeatedRevoke(message);
@@ -204,7 +202,7 @@ final class Reconciler {
         switch (command.name()) {
             case "startSandbox" -> starts.follow(command, isForArrival);
             case "stopSandbox" -> {
-                // What is due makes room before the event that tells that it has gone by itself.
+                // An eviction may precede this entry's event that the sandbox has exited by itself.
                 final String stop = workerText(command, "stop ", "sandboxId");
                 if (!cell.gone.contains(command.number("sandboxId"))
                         || cell.expected.contains(stop)) {
@@ -230,7 +228,7 @@ final class Reconciler {
         return true;
     }
 
-    // ---- what is said
+    // ---- outputs
 
     private static String clientText(final Call message) {
         final String what =
@@ -277,7 +275,7 @@ final class Reconciler {
         return "worker " + message.number("workerId") + " " + verb + message.number(what);
     }
 
-    /** What kept it waiting until its deadline, with the numbers. */
+    /** Checks the cause and the limit values in a DEADLINE rejection. */
     private void checkCause(final Call message) {
         final Late late =
                 cell.late.get(message.number("clientId") + " " + message.number("requestSlot"));
@@ -318,8 +316,8 @@ final class Reconciler {
     }
 
     /**
-     * What is said to one that has gone in this entry may be said or not: to a worker always, to a
-     * client where a sweep is under way.
+     * Returns false for an output that is optional because its recipient left in this entry. That
+     * applies to workers always, and to clients only while a sweep is pending.
      */
     private boolean isAudible(final String line) {
         final String[] words = line.split(" ");

@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Shared sandboxes (rules 52 to 54). The real one chooses which retires for room, and when a
- * booking that it has ended is overdue; here each choice must have had such a reason.
+ * Checks shared sandboxes (rules 52 to 54). The state machine may retire one only to free capacity
+ * or because a booking in it is overdue.
  */
 final class SharingFollower {
     private final NaiveCell cell;
 
-    /** Those that retire in this entry, as the real one says. */
+    /** The shared sandboxes that the state machine retires in this entry. */
     private final List<Box> retiring = new ArrayList<>();
 
     private final Set<Box> perhapsOverdue = new HashSet<>();
@@ -26,9 +26,7 @@ final class SharingFollower {
         this.cell = cell;
     }
 
-    /**
-     * Before an entry: where in it the bookings of a sandbox that retires are ended can't be seen.
-     */
+    /** Marks the bookings of retiring sandboxes, which may end at any point in the coming entry. */
     void beginEntry() {
         retiring.clear();
         perhapsOverdue.clear();
@@ -54,7 +52,7 @@ final class SharingFollower {
                         && holder.endsByNs <= cell.after.clusterTimeNs();
     }
 
-    /** Those of which all grants of this entry have been followed. */
+    /** Retires each sandbox for which all grants of this entry have been applied. */
     void followRetirements(final BooleanSupplier isRoomWanted) {
         for (final Box box : retiring) {
             final boolean isToGrant =
@@ -70,7 +68,7 @@ final class SharingFollower {
         }
     }
 
-    /** No booking goes on in a sandbox that has retired. */
+    /** Expects a revoke command for every booking in a retiring sandbox. */
     void expectRevokes() {
         for (final Box box : retiring) {
             if (box.isRetiring) {

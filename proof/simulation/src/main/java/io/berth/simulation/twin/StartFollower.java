@@ -14,7 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Follows the starts of the real one into the twin, if the rules allow them. */
+/** Checks the state machine's sandbox starts and applies them to the reference model. */
 final class StartFollower {
     private final NaiveCell cell;
     private final NaiveGate gate;
@@ -30,21 +30,19 @@ final class StartFollower {
         choices = new Choices(cell);
     }
 
-    /** The command is applied, and none of the grants and starts that follow it. */
+    /** Records the queue lengths. Call after the entry's command, before its grants and starts. */
     void begin() {
         started.clear();
         queuedBefore.clear();
         cell.functions.values().forEach(f -> queuedBefore.put(f, f.queued()));
     }
 
-    /** All starts of the entry have been followed. */
+    /** Checks the number of starts in flight. Call after all starts of the entry. */
     void end() {
         started.forEach(function -> checkStarts(function, queuedBefore.get(function)));
     }
 
-    /**
-     * @param isForArrival whether the request of this entry has not been answered yet.
-     */
+    /** Checks and applies a start; {@code isForArrival} if the entry's request is unanswered. */
     void follow(final Call start, final boolean isForArrival) {
         final Worker worker = cell.workers.get(start.number("workerId"));
         final Function function = cell.functions.get(start.number("functionId"));
@@ -83,7 +81,7 @@ final class StartFollower {
                         cell.nowNs));
     }
 
-    /** A start that is neither provisioned nor ahead is for a waiting call, or a move. */
+    /** Checks that a start that is not provisioned or prewarmed serves a queued call or a move. */
     private void checkCause(
             final Function function,
             final Worker worker,
@@ -122,7 +120,7 @@ final class StartFollower {
                 && function.boxes.stream().noneMatch(Box::isOfUse);
     }
 
-    /** A suspect worker, and the one of the function's last failure, come last. */
+    /** Checks that suspect workers and the worker of the last failed start are tried last. */
     private void checkNotAvoided(final Worker worker, final Function function, final Call start) {
         if (cell.isSuspect(worker, function) || function.failures.last == worker) {
             check(

@@ -13,9 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Follows the stops of idle sandboxes into the twin, and judges those that made room. */
+/** Applies the stops of idle sandboxes to the reference model, and checks evictions. */
 final class StopFollower {
-    /** Of the real one's integers. */
+    /** Allows for the rounding in the state machine's integer arithmetic. */
     private static final double WORTH_TOLERANCE = 1e-3;
 
     private final NaiveCell cell;
@@ -24,7 +24,7 @@ final class StopFollower {
     private final List<Box> expired = new ArrayList<>();
     private final List<Box> evicted = new ArrayList<>();
 
-    /** The functions for which room may have been made. */
+    /** The functions for which sandboxes may have been evicted. */
     private List<Function> claimants;
 
     /** The workers that had a free core before the grants and starts of the entry. */
@@ -35,7 +35,7 @@ final class StopFollower {
         this.moves = moves;
     }
 
-    /** Counts what is provisioned, as what a dead worker had counts until it is swept up. */
+    /** Counts provisioned sandboxes before the entry, which may remove a dead worker's. */
     void beginEntry() {
         allocatedBefore.clear();
         expired.clear();
@@ -48,17 +48,17 @@ final class StopFollower {
         }
     }
 
-    /** Whether room is of use to it: a call waits, or it misses what is provisioned. */
+    /** Returns whether the function needs capacity for a queued call or provisioned sandbox. */
     boolean isShort(final Function function) {
         return function.queued() > 0
                 || cell.allocated(function) < function.settings.provisionedConcurrency();
     }
 
     /**
-     * An idle sandbox may be stopped to make room, because its function has moved on, because its
-     * worker is drained, or because it has been idle for long; what is provisioned stays.
+     * Applies the stops of idle sandboxes. A sandbox may be evicted, outdated, drained or expired,
+     * but provisioned concurrency must be preserved.
      *
-     * @param refused the function of a request that was rejected for want of room, or null.
+     * @param refused the function that was rejected for lack of capacity, or null.
      */
     void follow(final Function refused) {
         for (final Box box : cell.boxes.values()) {
@@ -99,7 +99,7 @@ final class StopFollower {
                 .count();
     }
 
-    /** The grants and starts of the entry have been followed. */
+    /** Checks the evictions. Call after the entry's grants and starts have been applied. */
     void judge(final boolean isContended) {
         expired.forEach(
                 box ->
@@ -144,7 +144,7 @@ final class StopFollower {
                 box.id);
     }
 
-    /** Whether the function needs a free core, and a worker with one can make room for it. */
+    /** Returns whether the function needs a free core, and a worker with one can evict for it. */
     private boolean evictsBesideFreeCore(final Function function) {
         return (function.soloNs == 0
                         || function.soloNs / LoadRules.CORE * function.share
@@ -154,7 +154,7 @@ final class StopFollower {
                                 w -> cell.load.hasFreeCore(w) && cell.surelyMakesRoom(w, function));
     }
 
-    /** Whether its time may be over where the real one chooses how long that is. */
+    /** Returns whether a keep-alive time that the state machine chooses may have expired. */
     private boolean isOver(final Box box) {
         final boolean isLast =
                 cell.policy.keepAlive() == KeepAlivePolicy.HISTOGRAM
@@ -189,7 +189,7 @@ final class StopFollower {
         }
     }
 
-    /** Room may also have been made for a move, of any function. */
+    /** Returns whether a fair share may protect the sandbox, also from any function's move. */
     private boolean mayBeKept(final Box box) {
         return (moves.isRoomWantedOn(box.worker) ? cell.functions.values() : claimants)
                 .stream().anyMatch(function -> cell.shares.mayBeKept(box, function));

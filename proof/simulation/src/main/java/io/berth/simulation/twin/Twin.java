@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The oracle of the state machine: a naive one beside it, that takes every entry of the log and
- * compares what the real one said and holds.
+ * The reference model's entry point: applies each Raft log entry to the model and compares the
+ * result with the state machine's outputs and state.
  */
 public final class Twin {
-    /** Entries that it does not know: after one it judges nothing more. */
+    /** Unsupported entry types. The model stops checking at the first such entry. */
     private static final Set<String> UNKNOWN =
             Set.of(
                     "raiseCellEpoch",
@@ -31,19 +31,14 @@ public final class Twin {
     private final Reconciler reconciler = new Reconciler(cell, gate, moves);
     private boolean isOver;
 
-    /**
-     * @param count is told what the rules of load do.
-     */
+    /** Creates a model that reports load-based decisions to {@code count}. */
     public Twin(final Consumer<LoadEvent> count) {
         cell.count = count;
     }
 
     /**
-     * Takes an entry.
-     *
-     * @param entry the calls that make it, as they were sent.
-     * @param said what the state machine said to it, in order.
-     * @throws CheckFailure where that, or the state after it, is wrong.
+     * Applies an entry as it was sent, and checks the state machine's outputs {@code said} and its
+     * state {@code after}. Throws {@link CheckFailure} if either is wrong.
      */
     public void onEntry(
             final List<Call> entry,
@@ -51,7 +46,7 @@ public final class Twin {
             final StateView before,
             final StateView after) {
         isOver |= UNKNOWN.contains(entry.get(0).name());
-        // It knows no memory quotas either. A checker of their own judges them.
+        // The model does not support memory quotas either; QuotaChecker checks them.
         isOver |=
                 entry.get(0).name().equals("setTenant") && entry.get(0).number("memoryQuotaMb") > 0;
         if (isOver) {
@@ -72,12 +67,12 @@ public final class Twin {
             if (before.isAtRest() && after.isAtRest() && !cell.hasBuriedMany) {
                 throw e;
             }
-            // What of a sweep was done before the command and what after it can't be seen.
+            // The order of a sweep and the command is unknown, so the model stops checking.
             isOver = true;
         }
     }
 
-    /** Slots that were granted so far. */
+    /** Returns the number of slots granted so far. */
     long placements() {
         return reconciler.placements();
     }
