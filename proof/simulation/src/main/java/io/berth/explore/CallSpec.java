@@ -3,12 +3,11 @@ package io.berth.explore;
 import io.berth.simulation.Transfer;
 
 /**
- * One call that a client will make.
+ * A call that a client will make.
  *
- * @param deadlineNs by when it must have ended.
- * @param mayWait whether it may wait in the queue.
- * @param safeToRepeat whether it may begin more than once.
- * @param transfer what it carries.
+ * @param deadlineNs time allowed for the call, from when it is made.
+ * @param mayWait whether the call may be queued.
+ * @param safeToRepeat whether the function may start more than once for the call.
  */
 record CallSpec(long deadlineNs, boolean mayWait, boolean safeToRepeat, Transfer transfer) {
     CallSpec(final long deadlineNs, final boolean mayWait, final boolean safeToRepeat) {

@@ -1,40 +1,40 @@
 package io.berth.explore;
 
-/** One thing that may happen next. */
+/** One event that the explorer can choose to happen next. */
 public record Choice(Kind kind, int a, int b) {
-    /** What happens. */
+    /** The type of event, which also defines the meaning of {@code a} and {@code b}. */
     public enum Kind {
-        /** The oldest message of peer {@code a} reaches the log. */
+        /** The oldest message from peer {@code a} reaches the Raft log. */
         IN,
-        /** The oldest answer reaches peer {@code a}. */
+        /** The oldest pending response reaches peer {@code a}. */
         OUT,
-        /** The oldest message of a former leader reaches peer {@code a}. */
+        /** The oldest delayed message from a previous leader reaches peer {@code a}. */
         LATE_OUT,
         /** The oldest payload of client {@code a} reaches worker {@code b}. */
         RUN,
         /** The oldest reply of worker {@code b} reaches client {@code a}. */
         REPLY,
-        /** The sandbox number {@code b} of worker {@code a} has started. */
+        /** Sandbox {@code b} of worker {@code a} finishes starting. */
         STARTED,
-        /** Its start failed. */
+        /** Sandbox {@code b} of worker {@code a} fails to start. */
         START_FAILED,
-        /** The run in slot {@code b} of worker {@code a} ends, counted over all its sandboxes. */
+        /** The run in slot {@code b} of worker {@code a} ends; slots are numbered per worker. */
         END,
         /** Client {@code a} makes its next call. */
         CALL,
         /** The caller cancels call {@code a}. */
         CANCEL,
-        /** Time passes until something happens by itself. */
+        /** Time advances until a timer or timeout causes a visible change. */
         PASS,
-        /** Peer {@code a} has a new session. */
+        /** Peer {@code a} opens a new session. */
         CONNECT,
-        /** The close of the oldest broken session is logged. */
+        /** The Raft log records the close of the oldest broken session. */
         LOG_CLOSE,
-        /** The link of peer {@code a} delivers again. */
+        /** The stalled link of peer {@code a} resumes delivery. */
         UNHOLD,
-        /** Worker {@code a} starts again. */
+        /** Worker {@code a} restarts. */
         START,
-        /** A fault of this kind at peer {@code a}. */
+        /** This and the following values inject the {@link Fault} of the same name. */
         CUT,
         HOLD,
         CRASH,
@@ -59,16 +59,12 @@ public record Choice(Kind kind, int a, int b) {
         return new Choice(KINDS[code >> 2 * BITS], code >> BITS & MASK, code & MASK);
     }
 
-    /** As a user writes it. */
+    /** Returns the command-line form of this choice, {@code kind.a.b}. */
     public String label() {
         return kind.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-') + '.' + a + '.' + b;
     }
 
-    /**
-     * Reads a label.
-     *
-     * @throws IllegalArgumentException if it is none.
-     */
+    /** Parses a {@link #label()}, or throws IllegalArgumentException if it is malformed. */
     static Choice parse(final String label) {
         final String[] parts = label.trim().split("\\.");
         if (parts.length != 3) {

@@ -3,17 +3,15 @@ package io.berth.explore;
 import java.util.List;
 
 /**
- * What an exploration came to.
+ * The result of exploring a scenario.
  *
- * @param scenario its name.
- * @param depth choices of the longest paths of which every one was followed.
- * @param isWhole whether there is nothing beyond that depth.
- * @param transitions choices taken.
- * @param distinct different states reached, the first included.
- * @param perDepth distinct states first reached at each depth, from 0.
- * @param runOuts states from which everything was let come to rest.
- * @param seconds time that it took.
- * @param violation the first one found, or null.
+ * @param depth length up to which every path was explored.
+ * @param isWhole whether no new states exist beyond that depth.
+ * @param transitions number of choices taken.
+ * @param distinct number of distinct states, including the initial state.
+ * @param perDepth number of states first reached at each depth, from 0.
+ * @param runOuts number of states from which a {@link RunOut} was performed.
+ * @param violation the first violation found, or null.
  */
 public record Exploration(
         String scenario,

@@ -1,16 +1,14 @@
 package io.berth.explore;
 
 /**
- * How far to explore.
+ * Limits of an exploration.
  *
- * @param depth most choices in a row.
- * @param maxStates no new depth is begun with this many distinct states, and none is finished with
- *     twice as many.
- * @param maxSeconds no exploration lasts longer.
- * @param threads that share the work.
- * @param runOutOneIn one in this many distinct states is let come to rest; 0: none.
- * @param copyOneIn in one of this many states a copy is loaded from a snapshot and must do the same
- *     upon the next choice; 0: none.
+ * @param depth maximum path length.
+ * @param maxStates number of distinct states at which no new depth is started; at twice this number
+ *     the current depth is abandoned.
+ * @param runOutOneIn one in this many distinct states gets a {@link RunOut}; 0 for none.
+ * @param copyOneIn in one of this many states, a copy of the state machine is loaded from a
+ *     snapshot and must behave identically on the next choice; 0 for none.
  */
 public record ExploreSettings(
         int depth,

@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Takes every choice in every state, breadth first, so that the first violation is one of the
- * shortest. A state is kept as the choices that lead to it, and made again from the beginning by
- * taking them; states with the same digest are explored once.
+ * Explores every choice in every state, breadth first, so that the first violation found has a
+ * shortest path. A state is stored as the choices that lead to it and is rebuilt by replaying them.
+ * States with the same digest are explored once.
  */
 public final class Explorer {
-    /** What one thread found at one depth. */
+    /** The new states that one thread found at one depth. */
     private static final class Frontier {
         private int[] states = new int[64];
         private int size;
@@ -43,9 +43,7 @@ public final class Explorer {
     private final long startedNs = System.nanoTime();
     private volatile boolean isCut;
 
-    /**
-     * @param progress is told one line a depth.
-     */
+    /** Creates an explorer that reports one line per depth to {@code progress}. */
     public Explorer(
             final Scenario scenario,
             final ExploreSettings settings,
@@ -53,10 +51,7 @@ public final class Explorer {
         this(scenario, settings, () -> Tampering.NONE, progress);
     }
 
-    /**
-     * @param tampering plants a violation that has to be found; one for each world, as it may keep
-     *     something in mind.
-     */
+    /** Creates an explorer with an injected violation; each world gets a new tampering object. */
     public Explorer(
             final Scenario scenario,
             final ExploreSettings settings,
@@ -68,7 +63,7 @@ public final class Explorer {
         this.progress = progress;
     }
 
-    /** Explores until the depth, a bound or a violation is reached. */
+    /** Explores until a configured limit is reached or a violation is found. */
     public Exploration run() {
         final SmallWorld first = new SmallWorld(scenario, tampering.get(), null);
         first.check();
@@ -98,7 +93,7 @@ public final class Explorer {
                 violation.get());
     }
 
-    /** Ends {@link #run} soon, with what it has by then; from any thread. */
+    /** Makes {@link #run} return soon with partial results. Callable from any thread. */
     public void stop() {
         isCut = true;
     }
@@ -248,11 +243,11 @@ public final class Explorer {
     // ---- replay
 
     /**
-     * Takes these choices, one after the other, and then lets everything come to rest.
+     * Replays a path and then performs a {@link RunOut}.
      *
-     * @param trace is told what happens.
-     * @return what does not hold, or null.
-     * @throws IllegalArgumentException if a choice of the path is not possible where it stands.
+     * @param trace receives a line for each event.
+     * @return the description of the violation, or null if there is none.
+     * @throws IllegalArgumentException if a choice is not possible at its position in the path.
      */
     public static String replay(
             final Scenario scenario,
@@ -293,11 +288,7 @@ public final class Explorer {
         }
     }
 
-    /**
-     * Reads a path as {@link Violation#pathText} writes it.
-     *
-     * @throws IllegalArgumentException if it is none.
-     */
+    /** Parses {@link Violation#pathText}, or throws IllegalArgumentException if malformed. */
     public static List<Choice> parsePath(final String text) {
         final List<Choice> path = new ArrayList<>();
         for (final String label : text.trim().split("[,\\s]+")) {

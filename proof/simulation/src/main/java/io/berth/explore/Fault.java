@@ -1,24 +1,24 @@
 package io.berth.explore;
 
-/** What may go wrong, each at most so many times in a scenario. */
+/** The faults that can be injected. A scenario limits how often each occurs. */
 enum Fault {
-    /** The session of a peer breaks: what is in flight on it is lost, its close is logged later. */
+    /** A peer's session breaks: messages in flight are lost, and the close is logged later. */
     CUT,
-    /** The link of a worker to the log delivers nothing for a while, and nobody is told. */
+    /** A worker's link to the Raft log stalls for a while, and neither side is notified. */
     HOLD,
-    /** A worker process dies; it comes back as a new incarnation. */
+    /** A worker process crashes and restarts as a new incarnation. */
     CRASH,
-    /** Another leader: what is in flight to and from the former one is lost. */
+    /** The leader changes: messages in flight to and from the previous leader are lost. */
     LEADER,
-    /** The same, and the former leader still commits one message, whose answers are lost. */
+    /** Like {@link #LEADER}, but the old leader commits one message whose responses are lost. */
     SILENT,
-    /** The same, and answers of the former leader arrive late. */
+    /** Like {@link #LEADER}, but the old leader's responses arrive late. */
     LATE,
-    /** No leader for longer than a lease, then another. */
+    /** The cluster has no leader for longer than a lease, and then elects a new one. */
     OUTAGE,
     /** All nodes restart from a snapshot; the new leader closes every session. */
     RESTART,
-    /** The outbox of the leader drops one answer (rule 30). */
+    /** The leader's outbox drops one response (rule 30). */
     DROP,
     /** The payload connection between a client and a worker breaks. */
     UNPLUG,

@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** One session between a peer and the log: reliable and in order each way, until it breaks. */
+/** A session between a peer and the Raft log: reliable and ordered in both directions until cut. */
 final class Link {
-    /** What a peer sent. */
+    /** A message from a peer to the Raft log. */
     record Ingress(List<Call> entry, long digest, boolean isHousekeeping) {
         static Ingress of(final List<Call> entry) {
             long digest = entry.size();
@@ -20,11 +20,7 @@ final class Link {
         }
     }
 
-    /**
-     * What a peer is sent.
-     *
-     * @param message null: there is another leader.
-     */
+    /** A message to a peer; a null {@code message} announces a new leader. */
     record Egress(
             Call message,
             byte[] bytes,
@@ -53,7 +49,7 @@ final class Link {
     final Deque<Ingress> in = new ArrayDeque<>();
     final Deque<Egress> out = new ArrayDeque<>();
 
-    /** What a former leader said, which may arrive at any time. */
+    /** Messages from a previous leader, which may arrive at any time. */
     final Deque<Egress> late = new ArrayDeque<>();
 
     /** The term of the leader that the owner talks to. */

@@ -58,7 +58,7 @@ final class LongSet {
         }
     }
 
-    /** Adds a value. @return false if it was there. */
+    /** Adds a value and returns false if it was already present. */
     boolean add(final long value) {
         return stripes[(int) value & STRIPES - 1].add(value);
     }

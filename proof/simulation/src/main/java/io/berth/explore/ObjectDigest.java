@@ -9,10 +9,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A digest of everything that a protocol object or a checker holds, field by field, so that no
- * field can be forgotten. Counters and settings are left out: no decision reads the former, the
- * latter do not change. References to what stands outside the package (outputs, entropy) are left
- * out as well: their owners digest them. So are buffers, in which messages are made and read.
+ * Digests a protocol object or a checker by reflection, so that no field can be forgotten. Skips
+ * counters (no decision reads them), settings (they are constant), message buffers, and references
+ * to objects of other packages such as outputs and entropy sources (their owners digest them).
  * Single threaded.
  */
 final class ObjectDigest {
@@ -50,14 +49,12 @@ final class ObjectDigest {
 
     private static final AtomicInteger SHAPE_COUNT = new AtomicInteger();
 
-    /**
-     * What was met so far, by its class: there are few of each, so looking through them is cheap.
-     */
+    /** The objects visited so far, by class. Each class has few, so a linear search is cheap. */
     private final List<List<Object>> met = new ArrayList<>();
 
     private long hash;
 
-    /** The digest of an object and everything it refers to. */
+    /** Returns the digest of an object and everything that it references. */
     long of(final Object root) {
         met.forEach(List::clear);
         hash = 0;
@@ -163,7 +160,7 @@ final class ObjectDigest {
         }
     }
 
-    /** In any order of the map. */
+    /** Adds a map to the digest, independently of its iteration order. */
     private void map(final Map<?, ?> map) {
         final long outer = hash;
         long sum = 0;

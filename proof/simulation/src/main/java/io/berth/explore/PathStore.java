@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/** How each distinct state was reached: its predecessor and the choice made there. */
+/** Stores how each distinct state was reached: its predecessor and the choice made there. */
 final class PathStore {
     /** The state before the first choice. */
     static final int ROOT = -1;
@@ -16,9 +16,7 @@ final class PathStore {
     private int[] codes = new int[INITIAL];
     private int size;
 
-    /**
-     * @return the number of the state.
-     */
+    /** Adds a state and returns its number. */
     synchronized int add(final int parent, final Choice choice) {
         if (size == parents.length) {
             parents = Arrays.copyOf(parents, size * 2);
@@ -33,7 +31,6 @@ final class PathStore {
         return size;
     }
 
-    /** The choices that lead to the state. */
     synchronized List<Choice> pathTo(final int state) {
         final List<Choice> path = new ArrayList<>();
         for (int at = state; at != ROOT; at = parents[at]) {

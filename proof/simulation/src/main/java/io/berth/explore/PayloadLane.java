@@ -16,7 +16,7 @@ import java.util.Deque;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The payload connection of one client and one worker: in order each way, until it breaks. */
+/** The payload connection between a client and a worker: ordered in both directions until cut. */
 final class PayloadLane {
     private static final Map<Integer, String> OF_TRANSFERS =
             Map.of(
@@ -33,9 +33,8 @@ final class PayloadLane {
                     CloseRunDecoder.TEMPLATE_ID,
                     "end of the run");
 
-    /** One message. */
     record Message(byte[] bytes, long digest, Runnable delivery) {
-        /** For people. */
+        /** Returns a description for the trace. */
         String text() {
             final MessageHeaderDecoder header = new MessageHeaderDecoder();
             final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
@@ -59,7 +58,7 @@ final class PayloadLane {
                                                 .reason();
                         default -> "acknowledgement of the result";
                     };
-            // All begin with the invocation, then the token.
+            // Each of these messages starts with the invocation ID, followed by the token.
             final long token = buffer.getLong(MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES);
             return what + " of " + SmallClient.text(token);
         }

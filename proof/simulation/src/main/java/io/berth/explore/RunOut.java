@@ -7,11 +7,11 @@ import io.berth.simulation.view.StateView;
 import java.util.List;
 
 /**
- * What follows when nothing more goes wrong: everything is delivered, what is down comes back, time
- * passes. Then everything open must end, and nothing stay held.
+ * Continues a world without further faults: messages are delivered, crashed processes restart and
+ * time passes. All open calls must then end, and all slots must be released.
  */
 final class RunOut {
-    /** Every grace, deadline, time limit and margin of a scenario, and some more. */
+    /** Exceeds the sum of a scenario's grace periods, deadlines, timeouts and margins. */
     private static final long LONGEST_NS = 30 * SECOND;
 
     private static final int MAX_DELIVERIES = 10_000;
@@ -22,7 +22,7 @@ final class RunOut {
         this.world = world;
     }
 
-    /** Lets everything come to rest. @throws CheckFailure if something does not. */
+    /** Runs until nothing is open or held; throws {@link CheckFailure} if that takes too long. */
     void run() {
         final long latestNs = world.nowNs + LONGEST_NS;
         deliverAll();
@@ -37,7 +37,7 @@ final class RunOut {
         world.checker.calls().checkAgainstLog();
     }
 
-    /** Delivers what is under way, and lets sandboxes start and runs end, at this instant. */
+    /** Delivers all messages and completes all starts and runs, without advancing time. */
     void deliverAll() {
         for (int i = 0; i < MAX_DELIVERIES; i++) {
             final Choice next = firstOrdinary(world.choices());

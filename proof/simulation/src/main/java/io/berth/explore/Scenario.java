@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A small world and what may happen in it. Made by {@link #named} and the methods that follow;
- * {@link Scenarios} has those that are explored.
+ * The configuration of a small world and the faults that may occur in it. Built with {@link #named}
+ * and the chained setters; {@link Scenarios} lists the predefined scenarios.
  */
 public final class Scenario {
-    /** Longest lease, shortest grace and so on are of the order of the real ones. */
+    /** The lease duration. Like the grace periods, it has the order of magnitude of the default. */
     private static final long LEASE_NS = 1_000 * MS;
 
     final String name;
@@ -44,17 +44,16 @@ public final class Scenario {
         return new Scenario(name, description);
     }
 
-    /** Its name on the command line. */
+    /** Returns the name that selects this scenario on the command line. */
     public String name() {
         return name;
     }
 
-    /** One line that says what may happen. */
     public String description() {
         return description;
     }
 
-    /** How deep it is explored where nothing is said. */
+    /** Returns the default exploration depth. */
     public int depth() {
         return depth;
     }
@@ -66,7 +65,7 @@ public final class Scenario {
         return this;
     }
 
-    /** One more client with these calls. */
+    /** Adds a client that makes the given calls. */
     Scenario client(final CallSpec... its) {
         calls.add(List.of(its));
         clients = calls.size();
@@ -103,13 +102,13 @@ public final class Scenario {
         return this;
     }
 
-    /** Clients book, workers take bookings. */
+    /** Enables bookings in clients and workers. */
     Scenario bookings() {
         bookings = true;
         return this;
     }
 
-    /** Begins where these choices lead, which do not count. */
+    /** Starts from the state that {@code path} leads to; its choices do not count as depth. */
     Scenario after(final String path) {
         prelude = Explorer.parsePath(path);
         return this;
@@ -124,7 +123,7 @@ public final class Scenario {
         return faults.getOrDefault(fault, 0);
     }
 
-    /** Small tables, and durations in the proportions of the real ones. */
+    /** Returns cluster settings with small tables and durations proportional to the defaults. */
     CellSettings cell() {
         return CellSettings.defaults(11, 22, 33)
                 .with(

@@ -15,12 +15,12 @@ public final class Scenarios {
 
     private static final List<Scenario> ALL =
             List.of(
-                    Scenario.named("one-slot", "two clients want the one warm sandbox")
+                    Scenario.named("one-slot", "two clients compete for one warm sandbox")
                             .client(PLAIN, NO_WAIT)
                             .client(PLAIN)
                             .passes(2)
                             .depth(11),
-                    Scenario.named("cancel", "callers cancel at any moment; an answer gets lost")
+                    Scenario.named("cancel", "callers cancel at any time; a response is lost")
                             .client(PLAIN)
                             .client(PLAIN)
                             .cancels(2)
@@ -38,7 +38,7 @@ public final class Scenarios {
                             .depth(10),
                     Scenario.named(
                                     "return",
-                                    "a worker with a payload under way is cut off, dies, comes back as it was or anew")
+                                    "a worker disconnects or crashes with a payload in flight")
                             .client(PLAIN)
                             .passes(6)
                             .fault(Fault.CUT, 1)
@@ -48,7 +48,7 @@ public final class Scenarios {
                             .depth(9),
                     Scenario.named(
                                     "two-workers",
-                                    "one of two workers is lost, the other takes what may be repeated")
+                                    "one of two workers is lost; the other takes the retries")
                             .client(SAFE)
                             .client(PLAIN)
                             .fleet(2, 1, 2)
@@ -59,7 +59,7 @@ public final class Scenarios {
                             .depth(8),
                     Scenario.named(
                                     "leader",
-                                    "leaders change: messages and answers are lost, late, committed unanswered")
+                                    "leaders change; messages are lost, late or unanswered")
                             .client(PLAIN)
                             .client(PLAIN)
                             .passes(2)
@@ -68,9 +68,7 @@ public final class Scenarios {
                             .fault(Fault.SILENT, 1)
                             .fault(Fault.LATE, 1)
                             .depth(8),
-                    Scenario.named(
-                                    "outage",
-                                    "no leader for longer than a lease; all nodes restart from a snapshot")
+                    Scenario.named("outage", "no leader for longer than a lease; all nodes restart")
                             .client(PLAIN)
                             .client(PLAIN)
                             .passes(3)
@@ -79,7 +77,7 @@ public final class Scenarios {
                             .depth(8),
                     Scenario.named(
                                     "clocks",
-                                    "a worker with a payload under way is cut off while leaders' clocks jump by minutes")
+                                    "a worker is cut off while leaders' clocks jump by minutes")
                             .client(PLAIN)
                             .passes(7)
                             .fault(Fault.HOLD, 1)
@@ -89,7 +87,7 @@ public final class Scenarios {
                             .depth(9),
                     Scenario.named(
                                     "clients",
-                                    "sessions of clients break; they come back in their grace, or not")
+                                    "clients disconnect and may outstay their grace period")
                             .client(PLAIN)
                             .client(PLAIN)
                             .passes(5)
@@ -97,9 +95,7 @@ public final class Scenarios {
                             .fault(Fault.CUT, 2)
                             .clientLinksFail()
                             .depth(9),
-                    Scenario.named(
-                                    "cold",
-                                    "two sandboxes start, or fail to, while calls wait; the tenant may hold one slot")
+                    Scenario.named("cold", "cold starts succeed or fail under a tenant limit of 1")
                             .client(PLAIN, PLAIN)
                             .client(PLAIN)
                             .fleet(1, 2, 0)
@@ -108,9 +104,7 @@ public final class Scenarios {
                             .fault(Fault.START_FAILS, 1)
                             .fault(Fault.DROP, 1)
                             .depth(10),
-                    Scenario.named(
-                                    "booking",
-                                    "a client runs call after call in the one sandbox, another one wants it")
+                    Scenario.named("booking", "one client books the only sandbox; another needs it")
                             .client(PLAIN, PLAIN, PLAIN)
                             .client(PLAIN)
                             .bookings()
@@ -122,7 +116,7 @@ public final class Scenarios {
                             .depth(8),
                     Scenario.named(
                                     "shared",
-                                    "three calls want the two slots of a sandbox; one is cancelled or runs too long")
+                                    "three calls share two slots; one is cancelled or times out")
                             .client(PLAIN, PLAIN)
                             .client(PLAIN)
                             .perSandbox(2)
@@ -133,7 +127,7 @@ public final class Scenarios {
                             .depth(8),
                     Scenario.named(
                                     "upload",
-                                    "two chunks of a payload are still under way; it is cut, cancelled or expires")
+                                    "a chunked upload is interrupted, cancelled or expires")
                             .client(PLAIN.carrying(Transfer.small(PayloadLimits.INLINE + 1)))
                             .client(PLAIN)
                             .cancels(1)
@@ -145,7 +139,7 @@ public final class Scenarios {
                             .depth(7),
                     Scenario.named(
                                     "stream",
-                                    "the first bytes of a result are under way; it is cut, cancelled or its worker dies")
+                                    "a result stream is cut, cancelled or loses its worker")
                             .client(SAFE.carrying(new Transfer(16, 33, true)))
                             .cancels(1)
                             .passes(6)
@@ -153,7 +147,7 @@ public final class Scenarios {
                             .fault(Fault.CRASH, 1)
                             .after("call.0.0,in.0.0,out.0.0,run.0.0,reply.0.0,run.0.0")
                             .depth(8),
-                    Scenario.named("soup", "everything that can go wrong, once each, during a run")
+                    Scenario.named("soup", "every fault, once each, during a run")
                             .client(SAFE, PLAIN)
                             .client(PLAIN)
                             .fleet(2, 2, 1)
@@ -175,16 +169,11 @@ public final class Scenarios {
 
     private Scenarios() {}
 
-    /** All scenarios. */
     public static List<Scenario> all() {
         return ALL;
     }
 
-    /**
-     * The scenario of this name.
-     *
-     * @throws IllegalArgumentException if there is none.
-     */
+    /** Returns the named scenario, or throws IllegalArgumentException if there is none. */
     public static Scenario named(final String name) {
         return ALL.stream()
                 .filter(scenario -> scenario.name().equals(name))

@@ -13,7 +13,7 @@ final class SequenceHash {
         return hash;
     }
 
-    /** The hash of a sequence with one more number. */
+    /** Returns the hash of a sequence after appending {@code value}. */
     static long of(final long hash, final long value) {
         long mixed = (hash ^ value * 0x9E37_79B9_7F4A_7C15L) * 0xBF58_476D_1CE4_E5B9L;
         mixed ^= mixed >>> 29;

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client process: the real protocol class, and callers that follow a script. */
 final class SmallClient extends SmallPeer implements TransferringClient {
-    /** The number of a call says whose it is. */
+    /** Size of each client's range of call numbers, so that a number identifies its client. */
     static final int MAX_CALLS = 8;
 
     private static final int SLOTS = 2;
@@ -132,7 +132,7 @@ final class SmallClient extends SmallPeer implements TransferringClient {
         hash.add(made);
     }
 
-    // ---- what the protocol says
+    // ---- protocol output
 
     @Override
     public boolean sendToBalancer(

@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The log: the real state machine, terms, timers, and the sessions that it lists. */
+/** The explorer's Raft log: the real state machine with its terms, timers and sessions. */
 final class SmallLog {
     private static final long EPOCH_NS = 1_700_000_000L * SECOND;
 
-    /** More timers than this at one instant: the state machine does not come to rest. */
+    /** More timers than this at one instant indicate that the state machine is looping. */
     private static final int MAX_TIMERS = 1_000;
 
     private final SmallWorld world;
@@ -35,7 +35,7 @@ final class SmallLog {
     private RecordedHeart heart = new RecordedHeart();
     private StateView state = HeartView.of(heart.machine());
 
-    /** Loaded from a snapshot, and fed the same entries from then on; or null. */
+    /** A state machine that was loaded from a snapshot and gets the same entries, or null. */
     private RecordedHeart copy;
 
     private long term;
@@ -49,17 +49,16 @@ final class SmallLog {
         this.world = world;
     }
 
-    /** What the log holds now. */
     StateView state() {
         return state;
     }
 
-    /** What is wrong inside the state, or null. */
+    /** Returns a description of a broken state machine invariant, or null. */
     String violation() {
         return HeartView.violationOf(heart.machine());
     }
 
-    /** The id in the newest answer to an operator. */
+    /** Returns the ID in the latest response to an operator. */
     long lastAdminId() {
         return lastAdminId;
     }
@@ -70,7 +69,7 @@ final class SmallLog {
 
     // ---- sessions
 
-    /** Whether what the owner sends now reaches the leader. */
+    /** Returns whether a message sent on the link now would reach the leader. */
     boolean hears(final Link link) {
         return leaderUp && link.ownerTerm == term && sessions.containsKey(link.id);
     }
@@ -110,7 +109,7 @@ final class SmallLog {
 
     // ---- leaders
 
-    /** The first leader, or the next one. @param clockNs how far its clock is off. */
+    /** Elects a leader whose clock is offset by {@code clockNs}. */
     void elect(final long clockNs) {
         term++;
         leaderUp = true;
@@ -126,7 +125,7 @@ final class SmallLog {
         }
     }
 
-    /** The leader is gone. @param answersLate whether what it said may still arrive. */
+    /** Removes the leader. With {@code answersLate}, its pending responses may still arrive. */
     void loseLeader(final boolean answersLate) {
         leaderUp = false;
         for (final Link link : sessions.values()) {
@@ -139,7 +138,7 @@ final class SmallLog {
         }
     }
 
-    /** All nodes start again from a snapshot; every session is closed. */
+    /** Restarts all nodes from a snapshot and closes every session. */
     void restart(final long clockNs) {
         loseLeader(false);
         heart = loadedCopy();
@@ -158,7 +157,7 @@ final class SmallLog {
 
     // ---- entries
 
-    /** The oldest message of a link is logged. */
+    /** Appends the link's oldest message to the Raft log. */
     void take(final Link link, final boolean answered) {
         append(link.in.removeFirst().entry(), answered);
     }
@@ -224,7 +223,7 @@ final class SmallLog {
 
     // ---- time
 
-    /** Fires every timer that is due. @return whether there was one. */
+    /** Fires every timer that is due, and returns whether any fired. */
     boolean fireDue() {
         boolean fired = false;
         for (int i = 0; leaderUp; i++) {
@@ -257,13 +256,13 @@ final class SmallLog {
 
     // ---- snapshots
 
-    /** From here on, a copy that is loaded from a snapshot must do what the first does. */
+    /** Loads a copy from a snapshot. From now on the copy must behave like the original. */
     void copy() {
         copy = loadedCopy();
         compareCopy();
     }
 
-    /** The loaded copy, if there is one, holds the same state. */
+    /** Checks that the loaded copy, if any, has the same state as the original. */
     void compareCopy() {
         if (copy != null) {
             heart.compareStructuralDigest(copy);

@@ -14,7 +14,7 @@ abstract class SmallPeer {
     /** The open session, or null. */
     Link link;
 
-    /** The link delivers nothing, and nobody is told. */
+    /** Whether the link is stalled, without either side being notified. */
     boolean held;
 
     boolean running = true;
@@ -25,17 +25,17 @@ abstract class SmallPeer {
         this.name = name;
     }
 
-    /** Different at each call, and the same in each run of the same choices. */
+    /** Returns a pseudo-random number; replaying the same choices yields the same sequence. */
     final long entropy() {
         return SequenceHash.of(index + 1, ++entropy);
     }
 
-    /** What the protocol class reads from the monotonic clock of this process. */
+    /** Returns the time on this process's monotonic clock. */
     final long localNowNs() {
         return world.nowNs + (index + 1) * 1_000_000_000L;
     }
 
-    /** Sends one message to the log. */
+    /** Sends a message to the Raft log. */
     final boolean say(final DirectBuffer message, final int length) {
         if (link == null) {
             return false;
@@ -53,7 +53,7 @@ abstract class SmallPeer {
         onConnected(link.id);
     }
 
-    /** The session is gone on this side; the log hears of it later. */
+    /** Closes the session on this side. The Raft log records the close later. */
     final void loseLink() {
         world.trace(name, () -> "lost session " + link.id);
         final Link lost = link;
@@ -99,7 +99,7 @@ abstract class SmallPeer {
 
     abstract void onMessage(byte[] message);
 
-    /** Does what is due. @return how much was done, 0: nothing. */
+    /** Performs any work that is due and returns the work count. */
     abstract int poll();
 
     abstract void digest(SequenceHash hash);

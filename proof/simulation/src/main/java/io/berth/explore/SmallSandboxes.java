@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** The sandboxes of one life of a worker: they start and end when the explorer says so. */
+/** The sandboxes of one worker process. The explorer decides when starts and runs complete. */
 final class SmallSandboxes extends WorkerSandboxes {
     private final SmallWorld world;
     private final SmallWorker worker;
@@ -28,7 +28,7 @@ final class SmallSandboxes extends WorkerSandboxes {
 
     @Override
     protected void onStart(final Sandbox sandbox, final String functionName, final long startUpNs) {
-        // a choice
+        // The explorer completes the start with a later choice.
     }
 
     @Override
@@ -36,7 +36,7 @@ final class SmallSandboxes extends WorkerSandboxes {
         stopping.addLast(sandbox.id);
     }
 
-    /** Sandboxes stop at once. @return whether one did. */
+    /** Completes all pending sandbox stops and returns whether there were any. */
     boolean finishStops() {
         if (stopping.isEmpty()) {
             return false;
@@ -57,10 +57,10 @@ final class SmallSandboxes extends WorkerSandboxes {
 
     @Override
     protected void onInterrupt(final Sandbox sandbox, final SandboxRun run) {
-        // ends before time passes on
+        // endInterrupted() ends the run before time advances.
     }
 
-    /** What is told to end has ended before time passes on, unless another run is beside it. */
+    /** Ends the interrupted runs in every sandbox that has no uninterrupted run. */
     void endInterrupted() {
         for (final Sandbox sandbox : all()) {
             if (sandbox.runs().stream().allMatch(run -> run.interrupted)) {
@@ -69,7 +69,6 @@ final class SmallSandboxes extends WorkerSandboxes {
         }
     }
 
-    /** The run in the slot ends. */
     void end(final Sandbox sandbox, final int slot) {
         final SandboxRun run = sandbox.slots[slot];
         sandbox.slots[slot] = null;

@@ -16,7 +16,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A worker process: the real protocol class over sandboxes that the explorer moves. */
+/** A worker process: the real protocol class with sandboxes that the explorer controls. */
 final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker {
     private static final String HOST = "10.0.0.";
     static final int SANDBOX_MB = 128;
@@ -63,7 +63,7 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
         return sandboxes.runs();
     }
 
-    /** What others can see of its state. */
+    /** Returns a hash of the worker's externally visible state. */
     long signature() {
         return running
                 ? SequenceHash.of(
@@ -110,7 +110,7 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
                         this::entropy);
     }
 
-    /** The process dies with everything in it. */
+    /** Kills the process, together with its session and sandboxes. */
     void crash() {
         world.trace(name, () -> "dies");
         running = false;
@@ -125,7 +125,7 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
         world.clearLanesOf(this);
     }
 
-    /** A new life, with a session. */
+    /** Restarts the process and opens a session. */
     void start() {
         running = true;
         reconnects = false;
@@ -163,7 +163,7 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
     int poll() {
         int work = sandboxes.finishStops() ? 1 : 0;
         for (final SandboxRun run : runs()) {
-            if (run.mayWrite() && run.written == 0) { // the rest comes with its end
+            if (run.mayWrite() && run.written == 0) { // The rest is sent when the run ends.
                 protocol.onResultPart(
                         localNowNs(), run.sandboxId, run.slot, run.token, run.next(Long.BYTES));
             }
@@ -192,14 +192,14 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
         sandboxes.digest(hash);
     }
 
-    // ---- what callers say
+    // ---- messages from callers
 
     void onCaller(final byte[] message, final int client) {
         protocol.onCallerMessage(
                 localNowNs(), client, new UnsafeBuffer(message), 0, message.length);
     }
 
-    // ---- what the sandboxes say
+    // ---- sandbox events
 
     void started(final WorkerSandboxes.Sandbox sandbox) {
         world.trace(name, () -> "has started a sandbox");
@@ -222,7 +222,7 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
         protocol.onRunEnded(localNowNs(), run.sandboxId, run.slot, run.token, true, run.result());
     }
 
-    // ---- what the protocol says
+    // ---- protocol output
 
     @Override
     public boolean sendToBalancer(final DirectBuffer message, final int length) {

@@ -24,9 +24,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One small world: what there is, and what each choice does to it. The same choices make the same
- * world. Between two choices nothing is left to do that would happen at this instant by itself.
- * Single threaded.
+ * The state of a small cluster and the effect of each choice on it. The same choices always produce
+ * the same state. After each choice, all work that needs neither time nor another choice is
+ * completed. Single threaded.
  */
 final class SmallWorld {
     static final String TENANT = "t";
@@ -36,7 +36,7 @@ final class SmallWorld {
     private static final long OUTAGE_NS = 1_300 * MS;
     private static final long MINUTE_NS = 60 * SECOND;
 
-    /** More turns than this at one instant: something does not come to rest. */
+    /** More polling rounds than this at one instant indicate a livelock. */
     private static final int MAX_TURNS = 500;
 
     final Scenario scenario;
@@ -83,7 +83,7 @@ final class SmallWorld {
         begin();
     }
 
-    // ---- who there is
+    // ---- processes
 
     List<SmallWorker> workers() {
         return workers;
@@ -122,9 +122,9 @@ final class SmallWorld {
         }
     }
 
-    // ---- the beginning
+    // ---- setup
 
-    /** Everyone is there, the function too, and its sandboxes are warm. */
+    /** Connects all peers, creates the function and warms up its sandboxes. */
     private void begin() {
         log.elect(0);
         log.append(commands -> commands.receive(0, new InitialiseCell(0, 1, scenario.cell())));
@@ -168,7 +168,7 @@ final class SmallWorld {
 
     // ---- choices
 
-    /** What may happen now. */
+    /** Returns the choices that are possible in the current state. */
     List<Choice> choices() {
         final List<Choice> choices = new ArrayList<>();
         addDeliveries(choices);
@@ -321,9 +321,9 @@ final class SmallWorld {
         faultsLeft.merge(fault, -1, Integer::sum);
     }
 
-    // ---- what a choice does
+    // ---- applying choices
 
-    /** Takes a choice that is possible now. */
+    /** Applies a choice, which must be possible in the current state. */
     void take(final Choice choice) {
         switch (choice.kind()) {
             case RUN -> deliver(lanes[choice.a()][choice.b()].toWorker.removeFirst());
@@ -433,7 +433,7 @@ final class SmallWorld {
         }
     }
 
-    /** Clocks of leaders are a minute ahead, a minute behind, and right, in turn. */
+    /** Returns the next leader's clock offset: plus a minute, minus a minute and zero, in turn. */
     private long nextClockNs() {
         return switch ((int) (log.term() % 3)) {
             case 1 -> MINUTE_NS;
@@ -444,7 +444,7 @@ final class SmallWorld {
 
     // ---- time
 
-    /** Time passes until something happens that others can see. */
+    /** Advances time until the visible state changes, at most by {@link #LONGEST_PASS_NS}. */
     private void pass() {
         final long before = signature();
         for (long passed = 0; passed < LONGEST_PASS_NS; passed += STEP_NS) {
@@ -455,7 +455,7 @@ final class SmallWorld {
         }
     }
 
-    /** A little time passes; what is due happens. */
+    /** Advances time by one step and performs the work that becomes due. */
     void step() {
         for (final SmallWorker worker : workers) {
             worker.sandboxes().endInterrupted();
@@ -466,7 +466,7 @@ final class SmallWorld {
         settle();
     }
 
-    /** What is done at this instant without anybody's choice. */
+    /** Performs all work that needs neither time nor a choice. */
     private void settle() {
         for (int turn = 0; ; turn++) {
             if (turn == MAX_TURNS) {
@@ -484,8 +484,8 @@ final class SmallWorld {
     }
 
     /**
-     * Pulses and acknowledgements that nothing is before go at once: a lease is renewed unless the
-     * link is held, cut or busy.
+     * Immediately delivers pulses and acknowledgements at the head of a link, so that a lease is
+     * renewed unless the link is stalled, cut or has other messages pending.
      */
     private boolean deliverHousekeeping(final SmallPeer peer) {
         boolean delivered = false;
@@ -503,7 +503,7 @@ final class SmallWorld {
         return delivered;
     }
 
-    /** What others can see of a world: changes when something of interest has happened. */
+    /** Returns a hash of the visible state, which changes when a relevant event occurs. */
     private long signature() {
         final SequenceHash hash = new SequenceHash();
         final StateView state = log.state();
@@ -537,9 +537,9 @@ final class SmallWorld {
         return hash.value();
     }
 
-    // ---- the whole
+    // ---- checks and digest
 
-    /** Looks at everything that must hold. */
+    /** Checks the invariants of the current state. */
     void check() {
         final String violation = log.violation();
         if (violation != null) {
@@ -552,7 +552,7 @@ final class SmallWorld {
         checker.calls().checkNoneOverdue();
     }
 
-    /** A digest of everything that what happens next depends on. */
+    /** Returns a digest of all state that affects future behaviour. */
     long digest() {
         final SequenceHash hash = new SequenceHash();
         hash.add(nowNs).add(passesLeft).add(cancelsLeft);

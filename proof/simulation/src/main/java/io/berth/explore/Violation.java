@@ -4,14 +4,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Something that must never happen, and the choices that lead to it.
+ * A violated invariant and the choices that lead to it.
  *
- * @param path no shorter one leads to a violation.
- * @param message what does not hold.
- * @param inRunOut whether it shows only when nothing more goes wrong after these choices.
+ * @param path the choices; the explorer reports a shortest path.
+ * @param inRunOut whether the violation appears only in the {@link RunOut} after the path.
  */
 public record Violation(List<Choice> path, String message, boolean inRunOut) {
-    /** The choices as one line, which can be given back to replay them. */
+    /** Returns the path as one line that can be passed back for a replay. */
     public String pathText() {
         return textOf(path);
     }

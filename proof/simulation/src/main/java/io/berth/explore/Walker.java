@@ -7,19 +7,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Takes choices at random, beyond the depth to which all of them can be taken; everything is
- * checked after each, and each walk ends with a run-out. A walk that fails is cut down by leaving
- * out what it does not need. Single threaded; the same seed walks the same way.
+ * Takes random choices, to go deeper than exhaustive exploration can. Invariants are checked after
+ * each choice, and each walk ends with a {@link RunOut}. A failing walk is shrunk by removing
+ * unnecessary choices. Single threaded and deterministic for a given seed.
  */
 public final class Walker {
     /**
-     * What the walks came to.
+     * The result of a series of walks.
      *
-     * @param walks walks made.
-     * @param choices taken in all of them.
-     * @param seconds time that it took.
-     * @param seed of the walk that fails, or of the last one made.
-     * @param violation the first one found, cut down, or null.
+     * @param choices total number of choices taken.
+     * @param seed the seed of the failing walk, or else of the last walk.
+     * @param violation the first violation found, after shrinking, or null.
      */
     public record Walks(long walks, long choices, double seconds, long seed, Violation violation) {}
 
@@ -32,21 +30,19 @@ public final class Walker {
     private long choices;
     private volatile boolean isStopped;
 
-    /**
-     * @param length most choices of a walk.
-     */
+    /** Creates a walker whose walks have at most {@code length} choices. */
     public Walker(final Scenario scenario, final int length, final Supplier<Tampering> tampering) {
         this.scenario = scenario;
         this.length = length;
         this.tampering = tampering;
     }
 
-    /** Ends {@link #run} after the walk under way; from any thread. */
+    /** Makes {@link #run} return after the current walk. Callable from any thread. */
     public void stop() {
         isStopped = true;
     }
 
-    /** Makes so many walks with one seed after the other, or fewer where one fails. */
+    /** Performs walks with consecutive seeds, stopping at the first failure. */
     public Walks run(final long firstSeed, final long walks, final Consumer<String> progress) {
         final long startedNs = System.nanoTime();
         long toldNs = startedNs;
@@ -106,7 +102,7 @@ public final class Walker {
         }
     }
 
-    /** Leaves out each choice without which it still fails in some way. */
+    /** Removes each choice without which the path still fails, even with a different violation. */
     private List<Choice> cutDown(final List<Choice> path) {
         List<Choice> least = path;
         for (int i = least.size() - 1; i >= 0; i--) {
@@ -119,7 +115,7 @@ public final class Walker {
         return least;
     }
 
-    /** What fails on this path, or null, also where it is not possible. */
+    /** Returns the violation on the path, or null if there is none or the path is impossible. */
     private String replay(final List<Choice> path) {
         try {
             return Explorer.replay(scenario, path, tampering, line -> {});

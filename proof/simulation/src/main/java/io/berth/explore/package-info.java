@@ -1,5 +1,5 @@
 /**
- * Everything small: the real state machine and the real client and worker protocol classes in a
- * world of a few processes, in which every choice is taken, to a stated depth.
+ * Bounded model checking: runs the real state machine and the real client and worker protocol
+ * classes with a few processes, and explores every possible event up to a given depth.
  */
 package io.berth.explore;
