@@ -1,11 +1,11 @@
 package io.berth.simulation;
 
 /**
- * One thing that the plan of a simulation does. Its place in time and what it draws come from the
- * seed, its stream and its ordinal alone, so that leaving it out changes no other act.
+ * One planned action of a simulation. Its time and random values depend only on the seed, its
+ * stream and its ordinal, so that omitting it changes no other action.
  *
- * @param stream whose act it is: {@code fault}, {@code operator}, or the name of a client.
- * @param ordinal from 1 in its stream.
+ * @param stream the source, such as {@code fault}, {@code operator} or a client's name.
+ * @param ordinal the position in the stream, from 1.
  */
 public record Act(String stream, long ordinal) {
     @Override

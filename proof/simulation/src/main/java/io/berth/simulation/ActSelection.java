@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The acts of a plan that are performed; the others are left out. Immutable. */
+/** The subset of planned actions that a simulation performs. Immutable. */
 public final class ActSelection {
-    /** Every act. */
     public static final ActSelection ALL = new ActSelection(null);
 
     private final Set<Act> kept;
@@ -19,17 +18,15 @@ public final class ActSelection {
         this.kept = kept;
     }
 
-    /** These acts alone. */
     public static ActSelection of(final Collection<Act> acts) {
         return new ActSelection(new HashSet<>(acts));
     }
 
-    /** Whether this act is performed. */
     public boolean has(final Act act) {
         return kept == null || kept.contains(act);
     }
 
-    /** The ordinals that are kept, by stream; null for all. */
+    /** Returns the selected ordinals by stream, or null if all actions are selected. */
     public Map<String, List<Long>> byStream() {
         if (kept == null) {
             return null;
@@ -42,7 +39,7 @@ public final class ActSelection {
         return streams;
     }
 
-    /** The opposite of {@link #byStream()}; null for all. */
+    /** Inverts {@link #byStream()}; null selects all actions. */
     public static ActSelection ofStreams(final Map<String, List<Long>> streams) {
         if (streams == null) {
             return ALL;

@@ -1,6 +1,6 @@
 package io.berth.simulation;
 
-/** One worker whose starts nearly all fail or hang, one function likewise, or neither. */
+/** Makes many starts fail or hang on at most one worker and for at most one function. */
 public final class BadStarts extends RunScript {
     private final String worker;
     private final String function;
@@ -19,12 +19,12 @@ public final class BadStarts extends RunScript {
         failsPerMille = (int) random.between(300, 1_000 - hangsPerMille);
     }
 
-    /** From now on every start is good. */
+    /** Makes all further starts succeed. */
     void heal() {
         healed = true;
     }
 
-    /** Hundreds of provisioned sandboxes would take too long to start on a small CPU. */
+    /** Starts need no CPU after {@link #heal}, or provisioning hundreds would take too long. */
     @Override
     int startComputing(final SimulationRandom random) {
         return healed ? 0 : super.startComputing(random);

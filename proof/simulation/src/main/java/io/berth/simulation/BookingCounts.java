@@ -1,12 +1,12 @@
 package io.berth.simulation;
 
 /**
- * How much was booked.
+ * Statistics about bookings.
  *
- * @param granted bookings of which a client was told.
- * @param runs runs that began under bookings, the first of each too.
- * @param recalls recalls, without their repeats.
- * @param withdrawn of those, taken back.
+ * @param granted bookings that were announced to a client.
+ * @param runs runs started under bookings, including the first run of each.
+ * @param recalls recalls, not counting retransmissions.
+ * @param withdrawn recalls that were withdrawn.
  */
 public record BookingCounts(long granted, long runs, long recalls, long withdrawn) {
     static final BookingCounts NONE = new BookingCounts(0, 0, 0, 0);

@@ -22,9 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * A command of the log or an output of the heart, kept with its values: the arguments of a call, or
- * the fields of a message. A message with a group is several: one that begins it, one for each
- * element of the group, and one that ends it.
+ * A recorded Raft log command or state machine output, with its method arguments or message fields.
+ * A message with a repeating group is recorded as several calls: a begin call, one call per group
+ * element, and an end call.
  */
 public final class Call {
     private static final Map<Object, Form> FORMS = new ConcurrentHashMap<>();
@@ -37,7 +37,7 @@ public final class Call {
         this.arguments = arguments;
     }
 
-    /** The call of a method; the fields of a message, its last argument, stand in its place. */
+    /** Records a method call. If the last argument is a message, its fields replace it. */
     static List<Call> of(final Method method, final Object... arguments) {
         final int before = arguments.length - 1;
         final Object last = before < 0 ? null : arguments[before];
@@ -50,7 +50,7 @@ public final class Call {
         return form.group == null ? List.of(call) : form.group.calls(call, last);
     }
 
-    /** The part of a message that repeats. */
+    /** The repeating group of a message. */
     private static final class Group {
         private final Field field;
         private final Form element;
@@ -76,7 +76,7 @@ public final class Call {
         }
     }
 
-    /** What it is, and what its values are called. */
+    /** The shape of a call: its name and the names of its values. */
     private static final class Form {
         private final Method method;
         private final Class<?> message;
@@ -86,10 +86,10 @@ public final class Call {
 
         private final List<Field> fields;
 
-        /** Of the message, or null. */
+        /** The constructor of the message class, or null if there is no message. */
         private final Constructor<?> constructor;
 
-        /** The last field, or null where the message has none. */
+        /** The message's repeating group, which is its last field, or null. */
         private final Group group;
 
         private final String name;
@@ -98,7 +98,7 @@ public final class Call {
 
         /**
          * @param method null for an element or the end of a group.
-         * @param message class of the last argument, or null where that is none.
+         * @param message class of the last argument, or null if that argument is not a message.
          */
         private Form(final String called, final Method method, final Class<?> message) {
             this.method = method;
@@ -132,13 +132,13 @@ public final class Call {
             return new Form(isOfAnyMessage ? nameOf(message) : method.getName(), method, message);
         }
 
-        /** A message is called like its class, with a small letter first. */
+        /** Returns the simple class name with a lower-case first letter. */
         private static String nameOf(final Class<?> message) {
             return message.getSimpleName().substring(0, 1).toLowerCase(Locale.ROOT)
                     + message.getSimpleName().substring(1);
         }
 
-        /** Those that it has in common with others first; of a record, its components. */
+        /** Returns a message's fields or record components, inherited fields first. */
         private static List<Field> fields(final Class<?> type) {
             final List<Field> fields =
                     type == Object.class ? new ArrayList<>() : fields(type.getSuperclass());
@@ -153,7 +153,7 @@ public final class Call {
             return fields;
         }
 
-        /** The load in a pulse, and the feature level that decides the form of an answer. */
+        /** Matches the load report of a pulse and the feature level of a response. */
         private static boolean isHiddenValue(final Field field) {
             return field.getType() == LoadReport.class
                     || field.getDeclaringClass() == EgressMessage.class
@@ -217,7 +217,7 @@ public final class Call {
         }
     }
 
-    /** Name of the method or message. */
+    /** Returns the name of the method or message. */
     public String name() {
         return form.name;
     }
@@ -226,30 +226,27 @@ public final class Call {
         return Arrays.asList(arguments);
     }
 
-    /** True if there is a value of this name. */
     public boolean has(final String parameter) {
         return form.positions.containsKey(parameter);
     }
 
-    /** A numeric argument by the name of its parameter. */
     public long number(final String parameter) {
         return ((Number) argument(parameter)).longValue();
     }
 
-    /** An argument by the name of its parameter. */
     @SuppressWarnings("unchecked")
     public <T> T argument(final String parameter) {
         return (T) arguments[position(parameter)];
     }
 
-    /** The same call with another argument. */
+    /** Returns a copy of this call with one argument replaced. */
     public Call with(final String parameter, final Object value) {
         final Object[] changed = arguments.clone();
         changed[position(parameter)] = value;
         return new Call(form, changed);
     }
 
-    /** Makes the calls on a target; those of a message with a group are one. */
+    /** Replays calls on a target, reassembling each message with a group into one invocation. */
     static void apply(final List<Call> calls, final Object target) {
         final Iterator<Call> rest = calls.iterator();
         while (rest.hasNext()) {
@@ -266,7 +263,7 @@ public final class Call {
         }
     }
 
-    /** Makes the call of a method, or of a message without a group, on a target. */
+    /** Replays this call on a target. The call must not be part of a message with a group. */
     public void applyTo(final Object target) {
         applyTo(target, List.of());
     }
@@ -307,10 +304,7 @@ public final class Call {
         return form.hashCode() * 31 + Arrays.hashCode(arguments);
     }
 
-    /**
-     * A digest that is the same in every process, unlike {@link #hashCode()} where arguments are
-     * enums.
-     */
+    /** Returns a digest that, unlike the hash code of an enum argument, is equal in every JVM. */
     public long digest() {
         long digest = name().hashCode();
         for (final Object argument : arguments) {

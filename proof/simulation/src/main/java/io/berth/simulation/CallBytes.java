@@ -4,8 +4,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Payloads and results in which every byte tells whose it is and where it belongs: the number of
- * the call, a second word, then a pattern of both.
+ * Builds verifiable payloads and results: the call number, a second word, and then a pattern
+ * derived from both and from the offset, so that mixed-up or misplaced bytes are detected.
  */
 public final class CallBytes {
     static final int HEAD = 2 * Long.BYTES;

@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records the calls that are made on an interface: the outputs of a state machine, and the commands
- * that the simulated log then hands to it.
- *
- * @param <T> the interface.
+ * Records the calls made on an interface {@code T}: the outputs of a state machine, or the commands
+ * that the simulated Raft log passes to it.
  */
 public final class CallRecorder<T> {
     private final T target;
@@ -22,12 +20,12 @@ public final class CallRecorder<T> {
                                 type.getClassLoader(), new Class<?>[] {type}, this::onCall));
     }
 
-    /** What to call. */
+    /** Returns the proxy whose calls are recorded. */
     public T target() {
         return target;
     }
 
-    /** The calls since the last take, and forgets them. */
+    /** Returns and clears the recorded calls. */
     public List<Call> take() {
         final List<Call> taken = calls;
         calls = new ArrayList<>();

@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Counts bookings, decisions by load and commands of operators, so that a summary shows what was
- * put to the test.
- */
+/** Counts bookings, load-based decisions and operator commands, to show what a run covered. */
 public final class Coverage implements EntryObserver {
     private record Command(long workerId, long number) {}
 
@@ -26,7 +23,7 @@ public final class Coverage implements EntryObserver {
     private long runs;
 
     Coverage() {
-        // All that the state machine knows: one that is never simulated shows as 0.
+        // Register every operator command, so that a command that is never sent shows as 0.
         for (final Class<?> request : OperatorRequests.class.getClasses()) {
             final String name = request.getSimpleName();
             commands.put(Character.toLowerCase(name.charAt(0)) + name.substring(1), 0L);
@@ -64,7 +61,7 @@ public final class Coverage implements EntryObserver {
         load.merge(event, 1L, Long::sum);
     }
 
-    /** How often each event has happened; those that have not are left out. */
+    /** Returns the count of each load event that occurred at least once. */
     Map<LoadEvent, Long> load() {
         return new EnumMap<>(load);
     }
@@ -73,7 +70,7 @@ public final class Coverage implements EntryObserver {
         return new BookingCounts(granted.size(), runs, recalls.size(), withdrawn.size());
     }
 
-    /** How often each command is in the log, in the order of their names. */
+    /** Returns how often each operator command is in the Raft log, sorted by name. */
     Map<String, Long> commands() {
         return new TreeMap<>(commands);
     }

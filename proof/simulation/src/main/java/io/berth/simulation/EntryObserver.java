@@ -3,12 +3,8 @@ package io.berth.simulation;
 import io.berth.simulation.view.StateView;
 import java.util.List;
 
-/** Sees every entry of the log with what the heart said to it, right after it was applied. */
+/** Observes each Raft log entry and its outputs, right after the state machine applies it. */
 public interface EntryObserver {
-    /**
-     * @param entry the calls that make the entry, as they were sent.
-     * @param outputs what the heart said, in order.
-     * @param state what the log holds after the entry.
-     */
+    /** Receives an entry as it was sent, its outputs in order, and the resulting state. */
     void onEntry(List<Call> entry, List<Call> outputs, StateView state);
 }

@@ -11,12 +11,11 @@ public final class FaultCounts {
         counts[kind.ordinal()]++;
     }
 
-    /** How often. */
     public long of(final FaultKind kind) {
         return counts[kind.ordinal()];
     }
 
-    /** A copy as a map, in the order of the kinds. */
+    /** Returns a copy of the counts, in the declaration order of the kinds. */
     public Map<FaultKind, Long> toMap() {
         final Map<FaultKind, Long> map = new EnumMap<>(FaultKind.class);
         for (final FaultKind kind : FaultKind.values()) {

@@ -1,39 +1,39 @@
 package io.berth.simulation;
 
-/** What goes wrong in a simulation, as it is counted. */
+/** The kinds of fault that a simulation counts. */
 public enum FaultKind {
     LEADER_CHANGES("leader changes"),
     CELL_RESTARTS("restarts of all nodes"),
-    CELL_RESTORES("restores of an older snapshot, the log since lost"),
+    CELL_RESTORES("restores from an older snapshot"),
     CLOCK_JUMPS("clock jumps of a leader"),
     CLIENT_CRASHES("client crashes"),
     WORKER_CRASHES("worker crashes"),
     CLIENT_STALLS("client stalls"),
     WORKER_STALLS("worker stalls"),
     WORKER_SUCCESSORS("successors of frozen workers"),
-    WORKER_DRAINS("workers that stop"),
-    CLIENT_LEAVES("clients that leave"),
+    WORKER_DRAINS("graceful worker stops"),
+    CLIENT_LEAVES("graceful client closes"),
     SESSIONS_BROKEN("broken sessions"),
     SESSIONS_REPLACED("replaced sessions"),
     LATE_CLOSES("sessions closed late"),
     PRESSED_SESSIONS("back pressure"),
-    REQUESTS_LOST("messages lost on their way to the log"),
-    ANSWERS_UNSAID("entries of a leader that died before it answered"),
-    ANSWERS_LOST("answers lost with their leader"),
-    ANSWERS_LATE("late answers of an old leader"),
-    ANSWERS_DROPPED("answers dropped by the outbox"),
+    REQUESTS_LOST("messages lost before reaching the Raft log"),
+    ANSWERS_UNSAID("entries committed by a leader that died before responding"),
+    ANSWERS_LOST("responses lost when their leader died"),
+    ANSWERS_LATE("late responses from a previous leader"),
+    ANSWERS_DROPPED("responses dropped by the outbox"),
     PAYLOADS_CUT("broken payload connections"),
     PAYLOADS_LOST("payload messages lost"),
-    PAYLOADS_LATE("payload messages after those of the next connection"),
+    PAYLOADS_LATE("payload messages delivered late from a broken connection"),
     FORGED_PLACEMENTS("forged placements"),
     BAD_STARTS("starts that fail or hang"),
-    OTHER_PROGRAMS("other programs that take or leave CPUs"),
+    OTHER_PROGRAMS("changes in the CPU use of other programs"),
     HOST_FAULTS("faults of a worker's host"),
-    FUNCTION_CHANGES("functions that begin to compute, wait or block"),
+    FUNCTION_CHANGES("changes in a function's CPU use"),
     METERS_LATE("CPU meters that are late"),
     METERS_STOPPED("CPU meters that stop"),
     METERS_WRONG("CPU meters that are absurd, stuck or oscillate"),
-    REPORTS_LOST("load reports lost on their way to the log"),
+    REPORTS_LOST("load reports lost before reaching the Raft log"),
     OLD_PEERS("clients and workers that read schema version 2");
 
     private final String text;
@@ -42,7 +42,7 @@ public enum FaultKind {
         this.text = text;
     }
 
-    /** In words, for a reader. */
+    /** Returns the label used in reports. */
     public String text() {
         return text;
     }

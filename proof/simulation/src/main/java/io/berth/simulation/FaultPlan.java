@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * What goes wrong, what operators do and how busy callers are; until it is told to stop. It is a
- * number of streams of acts: each act has its own randomness, so that an act that is left out
- * changes neither the time nor the doing of another.
+ * Schedules faults, operator commands and calls until it is stopped. The plan consists of streams
+ * of actions. Each action has its own random generator, so that omitting one action changes neither
+ * the time nor the behaviour of another.
  */
 final class FaultPlan {
     private static final long[] PACES_NS = {15 * MS, 60 * MS, 300 * MS, 1_500 * MS};
@@ -25,7 +25,7 @@ final class FaultPlan {
     private final long paceSeed;
     private boolean stopped;
 
-    /** One kind of act, again and again. */
+    /** An endless sequence of actions of one kind. */
     private final class Stream {
         private final String name;
         private final long seed;
@@ -73,7 +73,7 @@ final class FaultPlan {
                     .next(1);
         }
         if (isFaulty) {
-            // A wait for CPU, or a move, needs some seconds without an election.
+            // A CPU wait or a function's move to another worker needs seconds without an election.
             final int calm = world.settings.isSaturated() ? 2 : 1;
             new Stream("fault", random -> calm * seldom(random), faults::actAtRandom).next(1);
         }
@@ -105,7 +105,7 @@ final class FaultPlan {
         }
     }
 
-    /** No more calls and no more faults. */
+    /** Stops generating calls and faults. */
     void stop() {
         stopped = true;
         if (world.settings.cpus()) {
@@ -113,7 +113,7 @@ final class FaultPlan {
         }
     }
 
-    /** The acts that were performed, in order. */
+    /** Returns the actions performed so far, in order. */
     List<Act> performed() {
         return performed;
     }
@@ -140,7 +140,7 @@ final class FaultPlan {
                 });
     }
 
-    /** How busy callers are changes with time, whatever else happens. */
+    /** Returns the mean delay between a client's actions, which depends only on seed and time. */
     private long paceNs() {
         if (world.settings.mix() == Mix.SCARCE) {
             return 15 * MS;

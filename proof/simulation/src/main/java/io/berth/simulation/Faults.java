@@ -3,15 +3,15 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
-/** What can go wrong, each act with randomness of its own. */
+/** Injects faults into leaders, clocks, processes and connections. */
 final class Faults {
-    /** The clock of the next leader is off by up to this, either way. */
+    /** Maximum offset of a new leader's clock, in either direction. */
     private static final long MAX_CLOCK_OFFSET_NS = 300 * SECOND;
 
-    /** The clock of a leader jumps within its term by up to this, either way. */
+    /** Maximum jump of a leader's clock within its term, in either direction. */
     private static final long MAX_CLOCK_JUMP_NS = 180 * SECOND;
 
-    /** After this the lease of a frozen worker is over for certain. */
+    /** Time after which a frozen worker's default lease has certainly expired. */
     private static final long LEASE_SURELY_OVER_NS = 4 * SECOND;
 
     private final World world;
@@ -22,7 +22,7 @@ final class Faults {
         time = world.time;
     }
 
-    /** One fault. */
+    /** Injects one randomly chosen fault. */
     void actAtRandom(final SimulationRandom random) {
         final int kind = random.below(1_000);
         if (kind < 180) {
@@ -54,7 +54,7 @@ final class Faults {
         }
     }
 
-    /** Short, past the lease, past the short grace, past the long one. */
+    /** Picks a stall that is short, or outlasts the lease, the short or the long grace period. */
     private static long stallNs(final SimulationRandom random) {
         return switch (random.below(4)) {
             case 0 -> random.between(50 * MS, 2 * SECOND);
@@ -93,7 +93,7 @@ final class Faults {
         time.after(gapNs, () -> world.cluster.elect(clockOffsetNs(random)));
     }
 
-    /** A feature level comes into force with a new term. */
+    /** Raises the feature level and changes the leader, since a level applies from a new term. */
     void raiseLevel(final SimulationRandom random) {
         if (world.cluster.raiseLevel()) {
             changeLeader(random);
@@ -151,7 +151,7 @@ final class Faults {
         }
     }
 
-    /** An operator has to make sure that nothing runs under that name. */
+    /** Forgets the worker only if no process runs under its name, as an operator must ensure. */
     private void forgetIfGone(final String name) {
         if (world.workers.stream()
                 .noneMatch(one -> one.isRunning() && one.registeredName().equals(name))) {
@@ -176,9 +176,9 @@ final class Faults {
     }
 
     /**
-     * A worker freezes, someone starts another in its place under its name, and the frozen one
-     * wakes up as if nothing had been: two incarnations live at once. The other is started when the
-     * lease of the frozen one is over, as whoever starts it must see to.
+     * Freezes a worker, starts a replacement under the same name and later resumes the frozen
+     * process, so that two incarnations run concurrently. The replacement starts only after the
+     * frozen worker's lease has expired, as an operator must ensure.
      */
     private void freezeAndFollow(final SimulationRandom random) {
         final SimulatedWorker frozen = anyWorker(random);
@@ -250,7 +250,7 @@ final class Faults {
         }
     }
 
-    /** For a while nothing of the process fits into its way to the log. */
+    /** Applies back pressure to a random process's session for a while. */
     private void press(final SimulationRandom random) {
         final SimulatedProcess process = anyProcess(random);
         if (process.session() != null) {

@@ -2,7 +2,7 @@ package io.berth.simulation;
 
 import java.util.List;
 
-/** The functions that callers know, some of which may not exist at the moment. */
+/** The function names that callers use. Some of the functions may not currently exist. */
 public final class FunctionCatalog {
     public static final int TENANTS = 3;
 
@@ -23,7 +23,7 @@ public final class FunctionCatalog {
         return NAMES;
     }
 
-    /** A function to call; the last of the catalog is rarely there. */
+    /** Picks a function to call. The last one, which rarely exists, is seldom picked. */
     String any(final SimulationRandom caller) {
         if (isSkewed && caller.perMille(750)) {
             return NAMES.get(caller.perMille(700) ? 0 : 1);

@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Cuts a failing run down: acts are left out as long as the same check still fails (Zeller and
- * Hildebrandt's ddmin), then processes and everything else that is not needed. Bounded by time.
+ * Shrinks a failing run within a time budget: removes actions while the same check still fails
+ * (Zeller and Hildebrandt's ddmin), and then processes and other unnecessary features.
  */
 public final class HistoryShrinker {
-    /** What a failure in the active part of a run may come later by, when acts are left out. */
+    /** How much later a failure may occur in a run from which actions were removed. */
     private static final long SLACK_NS = 2 * SECOND;
 
     private final Supplier<Tampering> tampering;
@@ -28,9 +28,9 @@ public final class HistoryShrinker {
     private String kind;
 
     /**
-     * @param tampering what was planted in the run that failed.
-     * @param budgetNs time to spend at most, apart from the run under way.
-     * @param progress told of each shorter history.
+     * @param tampering the violation that was injected into the failing run.
+     * @param budgetNs the time budget; a run in progress may exceed it.
+     * @param progress receives each shorter history.
      */
     public HistoryShrinker(
             final Supplier<Tampering> tampering,
@@ -43,15 +43,12 @@ public final class HistoryShrinker {
         this.progress = progress;
     }
 
-    /** Runs that were made. */
+    /** Returns the number of simulations run so far. */
     public long runs() {
         return runs;
     }
 
-    /**
-     * @param failure of a run; its settings lead to it again.
-     * @return the shortest history that was found.
-     */
+    /** Returns the shortest history found that reproduces the failure. */
     public SimulationHistory shrink(final SimulationFailure failure) {
         endNs = clockNs.getAsLong() + budgetNs;
         best = failure;
@@ -68,7 +65,7 @@ public final class HistoryShrinker {
         return SimulationHistory.of(best);
     }
 
-    /** A walk may find earlier what another check sees the consequence of. */
+    /** Reruns with a full state check after every entry, which may detect the cause earlier. */
     private void walkAfterEveryEntry() {
         final SimulationFailure thorough = run(best.settings().withWalkEvery(1).withTraceLines(0));
         if (thorough != null) {
@@ -97,7 +94,7 @@ public final class HistoryShrinker {
         }
     }
 
-    /** True if the run fails without one of so many equal parts of its acts. */
+    /** Splits the actions into equal chunks and returns whether one chunk could be removed. */
     private boolean leaveOutOneOf(final int chunks) {
         final List<Act> acts = best.acts();
         for (int i = chunks - 1; i >= 0 && hasTime(); i--) {
@@ -112,7 +109,7 @@ public final class HistoryShrinker {
         return false;
     }
 
-    // ---- all else
+    // ---- processes and settings
 
     private void leaveOutProcesses() {
         boolean isFewer = true;
@@ -132,7 +129,7 @@ public final class HistoryShrinker {
         }
     }
 
-    /** Whether the same check fails with these settings; they are taken then. */
+    /** Adopts the settings and returns true if the same check fails with them. */
     private boolean attempt(final SimulationSettings settings) {
         final SimulationFailure failure =
                 run(

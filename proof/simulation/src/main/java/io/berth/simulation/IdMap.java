@@ -9,19 +9,17 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
- * A list whose values are also found by their ids; not to be changed. Several are made for each
- * entry of the log and read by every checker, so it has no object for a key.
- *
- * @param <V> what has an id.
+ * A read-only list whose values can also be looked up by ID. Keys are not boxed, because several
+ * maps are created for each Raft log entry and read by every checker.
  */
 public final class IdMap<V> extends AbstractMap<Long, V> {
     private final List<V> values;
     private final long[] ids;
 
-    /** Open addressing: position in the list plus one, 0 where free. */
+    /** Open-addressing table that holds the list index plus one, or 0 for a free cell. */
     private final int[] table;
 
-    /** Of two with the same id the later is found: it is for the checkers to say what is wrong. */
+    /** If IDs are duplicated, a lookup finds the later value; the checkers report the error. */
     public IdMap(final List<V> values, final ToLongFunction<V> idOf) {
         this.values = values;
         ids = new long[values.size()];

@@ -1,17 +1,17 @@
 package io.berth.simulation;
 
-/** What the rules of load do in a simulation, as it is counted. */
+/** The decisions of the load-aware placement rules that a simulation counts. */
 public enum LoadEvent {
-    REPORTS("load reports in the log"),
-    JUDGED("entries in which the twin judged the choices by load"),
+    REPORTS("load reports in the Raft log"),
+    JUDGED("entries whose load-based choices the reference model checked"),
     HOLDS("queues that began to wait for CPU"),
-    STALLS("waits for CPU that ended because no call did"),
-    WRONG_PREDICTIONS("waits for CPU that gave way to idle CPUs"),
-    WARM_BY_LOAD("warm sandboxes preferred for their load"),
+    STALLS("waits for CPU that ended because the function stalled"),
+    WRONG_PREDICTIONS("waits for CPU that ended because CPUs were idle"),
+    WARM_BY_LOAD("warm sandboxes chosen for their worker's lower load"),
     STARTS_WITHOUT_FREE_CORE("starts on the least loaded worker"),
     START_SLOT_WAITS("calls that lacked only a start slot"),
-    MOVING_STARTS("starts that move a function"),
-    MOVING_EVICTIONS("evictions that make room for a move"),
+    MOVING_STARTS("starts that move a function to a less loaded worker"),
+    MOVING_EVICTIONS("evictions that free capacity for such a move"),
     MOVED_BOOKINGS("bookings ended for a better sandbox"),
     SURPLUS_BOOKINGS("bookings ended as surplus"),
     LEVEL_RAISES("raises of the feature level from 2 to 3");
@@ -22,7 +22,7 @@ public enum LoadEvent {
         this.text = text;
     }
 
-    /** In words, for a reader. */
+    /** Returns the label used in reports. */
     public String text() {
         return text;
     }

@@ -7,10 +7,7 @@ import io.berth.simulation.SimulatedMeter.Mode;
 import io.berth.simulation.workload.FunctionHabits.Habit;
 import java.util.Objects;
 
-/**
- * What happens to CPUs, their meters and the habits of functions, each act with randomness of its
- * own.
- */
+/** Injects faults into CPUs and CPU meters, and changes how much CPU functions use. */
 final class LoadFaults {
     private final World world;
 
@@ -37,7 +34,7 @@ final class LoadFaults {
         }
     }
 
-    /** Hosts and meters are sound from now on. */
+    /** Repairs all hosts and CPU meters. */
     void heal() {
         for (final SimulatedWorker worker : world.workers) {
             worker.cpu().isFaulty = false;
@@ -48,8 +45,8 @@ final class LoadFaults {
     }
 
     /**
-     * It changes for good, or it waits for a while and then computes. Or it blocks, as on a
-     * database that does not answer, and no meter may notice.
+     * Changes a function's CPU use permanently, or makes it wait for a while and then compute. The
+     * wait may be long, as on an unresponsive database, and all meters may stop meanwhile.
      */
     private void changeFunction(final SimulationRandom random) {
         world.counts.add(FaultKind.FUNCTION_CHANGES);

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The direct way between clients and workers. A connection keeps the order in each direction; when
- * it breaks, what is on its way is lost, or comes late, after and between messages of the next
- * connection; what is sent until that one stands is refused or lost.
+ * The direct connections between clients and workers, ordered in each direction. When a connection
+ * breaks, messages in flight are lost or arrive late, interleaved with those of the next
+ * connection. Messages sent before the reconnect are rejected or lost.
  */
 public final class PayloadNetwork {
     /** One direction of a connection. */
@@ -21,7 +21,7 @@ public final class PayloadNetwork {
         private long arrivalNs;
         private long brokenUntilNs;
 
-        /** The connection of which something still comes, and how late. */
+        /** The generation of the broken connection whose messages still arrive late, or -1. */
         private long lateGeneration = -1;
 
         private long lateNs;
@@ -36,7 +36,7 @@ public final class PayloadNetwork {
     private final World world;
     private final VirtualTime time;
 
-    /** Messages in a thousand that take up to three seconds. */
+    /** Share of messages, per mille, that take up to three seconds. */
     private final int slowPerMille;
 
     private final Map<String, Map<String, Lane>> lanes = new HashMap<>();
@@ -49,11 +49,7 @@ public final class PayloadNetwork {
         slowPerMille = world.settings.faults() ? 30 : 0;
     }
 
-    /**
-     * Sends a message.
-     *
-     * @return false if it is certain that no byte of it left.
-     */
+    /** Sends a message. Returns false only if certainly no byte of it was sent. */
     boolean send(final String from, final SimulatedProcess to, final Consumer<Long> delivery) {
         final Lane lane = lane(from, to.name());
         if (time.nowNs() < lane.brokenUntilNs) {
@@ -82,7 +78,7 @@ public final class PayloadNetwork {
         }
     }
 
-    /** As {@link #send}, by the connection for chunks, which keeps no order with the other. */
+    /** Like {@link #send}, but on the chunk connection, which is ordered independently. */
     boolean sendBulk(
             final String from,
             final SimulatedProcess to,
@@ -93,12 +89,12 @@ public final class PayloadNetwork {
         return hasLeft;
     }
 
-    /** Of all chunks and credits that have left. */
+    /** Returns the total size of the chunks and credits sent. */
     long bulkBytes() {
         return bulkBytes;
     }
 
-    /** From now on every message to this process takes at least this long. */
+    /** Adds a delay to every further message to the named process. */
     public void delayTo(final String name, final long delayNs) {
         delaysNs.put(name, delayNs);
     }

@@ -5,10 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * The last lines of what happened, for the reader of a failing seed. Lines are only made into text
- * when asked for.
- */
+/** The last trace lines of a run, for debugging a failing seed. Lines are formatted lazily. */
 public final class RecentLines {
     private record Line(long timeNs, String who, Supplier<String> text) {}
 
@@ -16,15 +13,13 @@ public final class RecentLines {
     private final VirtualTime time;
     private final int capacity;
 
-    /**
-     * @param capacity lines kept; 0: none.
-     */
+    /** Creates a trace that keeps {@code capacity} lines; 0 disables tracing. */
     public RecentLines(final VirtualTime time, final int capacity) {
         this.time = time;
         this.capacity = capacity;
     }
 
-    /** Notes a line; {@code text} must still say the same when it is asked later. */
+    /** Adds a line. {@code text} is evaluated later, so it must not read mutable state. */
     public void add(final String who, final Supplier<String> text) {
         if (capacity == 0) {
             return;
@@ -35,7 +30,7 @@ public final class RecentLines {
         lines.addLast(new Line(time.nowNs(), who, text));
     }
 
-    /** The kept lines, oldest first. */
+    /** Returns the kept lines, oldest first. */
     public List<String> tail() {
         return lines.stream().map(RecentLines::format).toList();
     }

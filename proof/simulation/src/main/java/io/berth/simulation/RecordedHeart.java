@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A real state machine that is fed entries, with the record of what it says. */
+/** A real state machine whose outputs are recorded. */
 public final class RecordedHeart {
     private final CallRecorder<PlacementOutput> recorder =
             new CallRecorder<>(PlacementOutput.class);
     private final PlacementStateMachine machine = new PlacementStateMachine(recorder.target());
 
-    /** What a snapshot makes of an empty one. */
+    /** Returns a new state machine loaded from the records of a snapshot. */
     public static RecordedHeart loadedFrom(final List<byte[]> records) {
         final RecordedHeart loaded = new RecordedHeart();
         final SnapshotLoader loader = loaded.machine.loader();
@@ -28,18 +28,17 @@ public final class RecordedHeart {
         return loaded;
     }
 
-    /** What is asked for its state. */
     public PlacementStateMachine machine() {
         return machine;
     }
 
-    /** Applies an entry. @return what it says to it. */
+    /** Applies an entry and returns the outputs. */
     public List<Call> apply(final List<Call> entry) {
         Call.apply(entry, machine);
         return recorder.take();
     }
 
-    /** The records of a snapshot at this position of the log. */
+    /** Takes a snapshot at the given Raft log position and returns its records. */
     public List<byte[]> snapshot(final long position) {
         final List<byte[]> records = new ArrayList<>();
         machine.saveTo(
@@ -52,14 +51,14 @@ public final class RecordedHeart {
         return records;
     }
 
-    /** A loaded copy has the digest of all entries that this one has. */
+    /** Checks that the copy has the same digest over all applied entries. */
     public void compareRollingDigest(final RecordedHeart copy) {
         if (machine.rollingDigest() != copy.machine.rollingDigest()) {
             throw new CheckFailure("a loaded copy has another rolling digest");
         }
     }
 
-    /** A loaded copy has the state that this one has. */
+    /** Checks that the copy has the same state. */
     public void compareStructuralDigest(final RecordedHeart copy) {
         if (machine.structuralDigest() != copy.machine.structuralDigest()) {
             throw new CheckFailure("a loaded copy has another structural digest");

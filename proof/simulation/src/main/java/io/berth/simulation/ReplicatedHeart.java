@@ -11,24 +11,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The real state machine, with a second one that was loaded from a snapshot of the first and is fed
- * the same entries: what it says and its digests must be the same after every entry. A restart of
- * all nodes loads the last snapshot and plays the log since.
+ * The real state machine and a copy that is loaded from a snapshot and gets the same entries. Their
+ * outputs and digests must match after every entry. A restart of all nodes loads a snapshot and
+ * replays the later entries.
  */
 public final class ReplicatedHeart {
     private static final int COPY_PER_MILLE = 8;
 
-    /** The same after an entry that leaves a sweep or a report half done. */
+    /** Chance of a snapshot, per mille, after an entry that leaves a sweep or report unfinished. */
     private static final int COPY_AMID_WORK_PER_MILLE = 150;
 
-    /** Snapshots that are kept, with the log since each. */
+    /** Number of snapshots kept, each with the entries that follow it. */
     private static final int MAX_SNAPSHOTS = 4;
 
-    /**
-     * A snapshot and the log since.
-     *
-     * @param records none for the start of the log.
-     */
+    /** A snapshot and the entries after it; {@code records} is empty for the start of the log. */
     private record Snapshot(List<byte[]> records, List<List<Call>> since) {}
 
     private final long seed;
@@ -63,22 +59,22 @@ public final class ReplicatedHeart {
         observers.add(observer);
     }
 
-    /** Digest over every entry and every output so far. */
+    /** Returns the digest of all entries and outputs so far. */
     long rollingDigest() {
         return first.machine().rollingDigest();
     }
 
-    /** How often a snapshot was loaded. */
+    /** Returns the number of snapshots loaded. */
     long loads() {
         return loads;
     }
 
-    /** How often a snapshot was loaded that was taken in the middle of a sweep. */
+    /** Returns the number of loaded snapshots that were taken in the middle of a sweep. */
     long loadsAmidWork() {
         return loadsAmidWork;
     }
 
-    /** How often a snapshot was loaded that was taken between the chunks of a report. */
+    /** Returns the number of loaded snapshots that were taken between a report's chunks. */
     long loadsAmidReports() {
         return loadsAmidReports;
     }
@@ -95,7 +91,7 @@ public final class ReplicatedHeart {
         }
     }
 
-    /** Applies an entry, everywhere. @return what was said. */
+    /** Applies an entry to both state machines and returns the outputs. */
     List<Call> apply(final List<Call> entry) {
         position++;
         final SimulationRandom random = SimulationRandom.of(seed, position);
@@ -155,11 +151,9 @@ public final class ReplicatedHeart {
     }
 
     /**
-     * All nodes restart: the state is what a snapshot, the last or an older one, and the log since
-     * make.
+     * Restarts all nodes by loading a snapshot and replaying the later entries.
      *
-     * @param back how many snapshots before the last one; the oldest there is where there are
-     *     fewer.
+     * @param back how many snapshots to go back from the latest, limited to the oldest.
      */
     void restart(final int back) {
         if (!copies) {
@@ -179,8 +173,8 @@ public final class ReplicatedHeart {
     }
 
     /**
-     * The last snapshot is restored and the log since is lost: the state goes back (rule 2). What
-     * the checker knows is not true any more.
+     * Rolls the state back to the latest snapshot and discards the later entries (rule 2). This
+     * invalidates what the checker has recorded.
      */
     void goBack() {
         first = loaded(snapshots.getLast());
@@ -188,7 +182,7 @@ public final class ReplicatedHeart {
         trace.add("heart", () -> "goes back to its last snapshot");
     }
 
-    /** Whether there is a snapshot of a cell that has its settings. */
+    /** Returns whether a snapshot of an initialised cluster exists. */
     boolean hasBackup() {
         return snapshots.stream().anyMatch(ReplicatedHeart::isBackup);
     }
@@ -198,12 +192,10 @@ public final class ReplicatedHeart {
     }
 
     /**
-     * A backup is restored: the state is that of a snapshot, the last or an older one, the log
-     * since is lost, and nobody remembers anything else. To be called only where {@link
-     * #hasBackup()}.
+     * Restores a backup: loads a snapshot and discards all later entries and other snapshots.
+     * Requires {@link #hasBackup()}.
      *
-     * @param back how many snapshots before the last one; the oldest there is where there are
-     *     fewer.
+     * @param back how many snapshots to go back from the latest, limited to the oldest.
      */
     void restore(final int back) {
         final List<Snapshot> backups =
@@ -217,17 +209,16 @@ public final class ReplicatedHeart {
         trace.add("heart", () -> "is restored from a snapshot");
     }
 
-    /** The cell epoch in force. */
+    /** Returns the current cluster epoch. */
     public int cellEpoch() {
         return first.machine().cellEpoch();
     }
 
-    /** Whether the cell has its settings. */
     boolean isInitialised() {
         return first.machine().initialised();
     }
 
-    /** Whether nothing is issued until the epoch is raised. */
+    /** Returns whether the state machine issues no IDs until the cluster epoch is raised. */
     boolean isHeld() {
         return first.machine().held();
     }

@@ -4,7 +4,7 @@ import io.berth.placement.message.LoadReport;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The load in a pulse, as a value that can be kept. Amounts of CPU are in millicores. */
+/** An immutable copy of the load report in a worker's pulse. CPU amounts are in millicores. */
 public record ReportedLoad(
         long cores,
         long available,
@@ -14,7 +14,7 @@ public record ReportedLoad(
         int speed,
         boolean isFaulty,
         List<Measurement> functions) {
-    /** What one call of a function needs. */
+    /** The measured CPU time and run time of one call of a function. */
     public record Measurement(long functionId, int version, long cpuNs, long runNs) {}
 
     /** Returns null for a pulse without load. */
@@ -42,7 +42,7 @@ public record ReportedLoad(
                 functions);
     }
 
-    /** Fills the empty report of a pulse. */
+    /** Copies these values into an empty report. */
     public void writeTo(final LoadReport report) {
         report.cores = cores;
         report.availableCpu = available;

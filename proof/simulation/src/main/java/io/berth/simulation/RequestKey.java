@@ -1,6 +1,6 @@
 package io.berth.simulation;
 
-/** What names one request (rule 12). */
+/** The identity of a request (rule 12). */
 public record RequestKey(long clientId, int requestSlot, long sequence)
         implements Comparable<RequestKey> {
     public static RequestKey of(final Call call) {

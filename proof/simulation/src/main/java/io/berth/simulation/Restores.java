@@ -4,11 +4,11 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 /**
- * All nodes are put back to an older snapshot without the log since, as a restore from a backup
- * does, and an operator raises the cell epoch (rule 2).
+ * Simulates a restore from backup: all nodes roll back to an older snapshot and lose the later
+ * entries, and an operator raises the cluster epoch (rule 2).
  */
 final class Restores {
-    /** Longer than any time limit of a function, a lease, and the interrupt of a run. */
+    /** Longer than any function timeout plus a lease plus the time to interrupt a run. */
     static final long SETTLE_NS = 60 * SECOND;
 
     private final World world;
@@ -20,7 +20,7 @@ final class Restores {
         time = world.time;
     }
 
-    /** One restore, where there is something to go back to. */
+    /** Performs one restore, if there is a leader and a backup. */
     void actAtRandom(final SimulationRandom random) {
         if (!world.cluster.hasLeader() || !world.heart.hasBackup() || world.heart.isHeld()) {
             return;
@@ -39,7 +39,7 @@ final class Restores {
                 });
     }
 
-    /** Again and again, as the operator may be without a session. */
+    /** Retries until the epoch is raised, because the operator may have no session. */
     private void raise(final int epoch, final long delayNs) {
         time.after(
                 delayNs,

@@ -3,20 +3,19 @@ package io.berth.simulation;
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
-/** How long starts and runs take and how they end: at random, unless a scenario says otherwise. */
+/** Decides the duration and outcome of starts and runs: at random, unless overridden. */
 public class RunScript {
-    /** Never ends by itself. */
+    /** The duration of a run that never ends by itself. */
     static final long ENDLESS = Long.MAX_VALUE;
 
-    /** What comes of a start. */
+    /** The outcome of a sandbox start. */
     enum Start {
         GOOD,
         FAILS,
-        /** Never says anything. */
+        /** The sandbox reports neither success nor failure. */
         HANGS
     }
 
-    /** What comes of a start of this function on this worker. */
     Start start(final SimulationRandom random, final String worker, final String function) {
         if (random.perMille(10)) {
             return Start.HANGS;
@@ -28,12 +27,12 @@ public class RunScript {
         return expectedNs / 2 + random.between(0, expectedNs);
     }
 
-    /** The thousandths of a start that need a CPU. */
+    /** Returns the share of a start's duration, per mille, that needs a CPU. */
     int startComputing(final SimulationRandom random) {
         return random.perMille(750) ? 1_000 : 100;
     }
 
-    /** How long a run of a function with this usual duration takes. */
+    /** Returns the duration of one run of a function that usually takes {@code usualNs}. */
     long usualRunNs(final SimulationRandom random, final long usualNs, final long timeoutNs) {
         return random.perMille(10)
                 ? runNs(random, timeoutNs)
@@ -54,7 +53,7 @@ public class RunScript {
         return timeoutNs + random.between(0, 4 * SECOND);
     }
 
-    /** Most are short, so that a booking has many. */
+    /** Returns the duration of a booked run. Most are short, so that a booking has many runs. */
     long bookedRunNs(final SimulationRandom random, final long timeoutNs) {
         return random.perMille(700) ? random.between(0, 5 * MS) : runNs(random, timeoutNs);
     }
@@ -63,7 +62,7 @@ public class RunScript {
         return random.perMille(100);
     }
 
-    /** How long a run goes on after its interrupt. */
+    /** Returns how long a run continues after it is interrupted. */
     long interruptNs(final SimulationRandom random) {
         final int kind = random.below(1_000);
         if (kind < 940) {

@@ -6,9 +6,9 @@ import java.util.List;
 public interface RunningWorker {
     String name();
 
-    /** The incarnation that it registers with now. */
+    /** Returns the incarnation with which the worker currently registers. */
     long incarnation();
 
-    /** What runs in its sandboxes now. */
+    /** Returns the runs in progress in the worker's sandboxes. */
     List<SandboxRun> runs();
 }

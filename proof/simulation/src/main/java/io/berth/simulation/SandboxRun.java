@@ -3,27 +3,26 @@ package io.berth.simulation;
 import io.berth.wire.PayloadLimits;
 import org.agrona.DirectBuffer;
 
-/** What runs in a slot of a sandbox. */
+/** A run of a function in one slot of a sandbox. */
 public final class SandboxRun {
 
     public final long sandboxId;
     public final int slot;
     public final long token;
 
-    /** Under a booking, from 1; 0: the placement is for one run. */
+    /** The run's number within its booking, from 1, or 0 if the run is not booked. */
     public final long number;
 
     public final long invocationId;
     public final long functionId;
     public final long callNumber;
 
-    /** It has been told to end. */
     public boolean interrupted;
 
-    /** It would never end. */
+    /** Whether the run will never end by itself. */
     boolean endless;
 
-    /** When its time limit is over, by the clock of its worker. */
+    /** The time at which the run times out, on its worker's clock. */
     long dueNs;
 
     int resultLength = CallBytes.HEAD;
@@ -48,21 +47,19 @@ public final class SandboxRun {
         this.callNumber = callNumber;
     }
 
-    /**
-     * The rest of its result, which carries back what the payload carried, so that a mix-up shows.
-     */
+    /** Returns the rest of the result, which echoes the call number so that mix-ups show. */
     public byte[] result() {
         return next(resultLength);
     }
 
-    /** Whether it has more to write before its end, and is not held back. */
+    /** Returns whether the run streams its result, has bytes left and has flow-control credit. */
     public boolean mayWrite() {
         return resultLength % 2 == 1
                 && written < resultLength
                 && written - taken < PayloadLimits.WINDOW;
     }
 
-    /** The next bytes of its result, at most so many. */
+    /** Returns up to {@code most} further bytes of the result. */
     public byte[] next(final int most) {
         if (result == null) {
             result = CallBytes.of(callNumber, token, resultLength);

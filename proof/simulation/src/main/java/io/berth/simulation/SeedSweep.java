@@ -8,16 +8,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs one seed after the other, in as many threads as are asked for, and counts what came of them.
- * Nothing is kept of a seed that held. {@link #stop()} and {@link #totals()} may be called from any
- * thread.
+ * Runs consecutive seeds on several threads and sums up the results. Only totals are kept for seeds
+ * that pass. {@link #stop()} and {@link #totals()} may be called from any thread.
  */
 public final class SeedSweep {
     /**
-     * What is run.
+     * The seeds to run and their options.
      *
-     * @param restores whether older snapshots are restored now and then.
-     * @param bookings whether clients book in every seed, and not only in half of them.
+     * @param restores whether older snapshots are occasionally restored.
+     * @param bookings whether clients use bookings in every seed instead of half of them.
      */
     public record Plan(
             long firstSeed, long seeds, int entries, boolean restores, boolean bookings) {
@@ -40,9 +39,8 @@ public final class SeedSweep {
     private volatile boolean stopped;
 
     /**
-     * @param tampering what is planted in each run, {@link Tampering#NONE} but in tests.
-     * @param failures told of each seed that does not hold, one at a time, on the thread that found
-     *     it.
+     * @param tampering the violation to inject into each run; {@link Tampering#NONE} outside tests.
+     * @param failures receives each failure, one at a time, on the thread that found it.
      */
     public SeedSweep(
             final Plan plan,
@@ -53,7 +51,7 @@ public final class SeedSweep {
         this.failures = failures;
     }
 
-    /** Runs all seeds, or until it is told to stop; returns when the last one is through. */
+    /** Runs the seeds and blocks until all have finished or {@link #stop()} takes effect. */
     public void run(final int threadCount) throws InterruptedException {
         final List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < threadCount; i++) {
@@ -73,12 +71,11 @@ public final class SeedSweep {
         }
     }
 
-    /** No further seed is begun. */
+    /** Prevents further seeds from starting. */
     public void stop() {
         stopped = true;
     }
 
-    /** What has come of the seeds so far. */
     public synchronized SweepTotals totals() {
         return totals;
     }

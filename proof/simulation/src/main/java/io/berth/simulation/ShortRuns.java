@@ -2,7 +2,7 @@ package io.berth.simulation;
 
 import static io.berth.simulation.VirtualTime.MS;
 
-/** Every start is good, every run returns soon. */
+/** A script in which every start succeeds and every run is short. */
 public final class ShortRuns extends RunScript {
     @Override
     Start start(final SimulationRandom random, final String worker, final String function) {

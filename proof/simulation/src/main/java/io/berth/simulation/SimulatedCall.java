@@ -8,9 +8,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** One call that a simulated client makes: what was asked for, and what came of it. */
+/** A call of a simulated client, with its request and its outcome. */
 public final class SimulatedCall {
-    /** Unique in a simulation; the payload carries it, and the result must give it back. */
+    /** The call's unique number. The payload carries it, and the result must echo it. */
     public final long number;
 
     final String client;
@@ -18,29 +18,29 @@ public final class SimulatedCall {
     public final boolean safeToRepeat;
     public final Transfer transfer;
 
-    /** Bytes of its payload that its caller has so far. */
+    /** Number of payload bytes that the caller has produced so far. */
     int available;
 
-    /** Whether its caller takes what is streamed. */
+    /** Whether the caller currently reads the result stream. */
     boolean isReading = true;
 
     MutableDirectBuffer stream = new ExpandableArrayBuffer();
     int streamed;
     private DirectBuffer payload;
 
-    /** True time by which it must have ended, if its client lives. */
+    /** The global simulation time by which the call must end, unless its client crashes. */
     public long dueNs;
 
-    /** Given by the protocol. */
+    /** The ID that the client protocol assigned. */
     public long callId;
 
-    /** How often the function has begun for it. */
+    /** How often the function has started for this call. */
     public int begins;
 
-    /** Its client died before it ended. */
+    /** Whether the client crashed while the call was open. */
     public boolean abandoned;
 
-    /** Token under which its payload left last, and the run number under a booking. */
+    /** The token with which the payload was last sent; the next field is the booked run number. */
     long recordedToken;
 
     long recordedRun;
@@ -69,7 +69,6 @@ public final class SimulatedCall {
         return end == null && !abandoned;
     }
 
-    /** What its function is given. */
     public DirectBuffer payload() {
         if (payload == null) {
             payload = CallBytes.of(number, transfer.resultLength(), transfer.payloadLength());
@@ -77,14 +76,14 @@ public final class SimulatedCall {
         return payload;
     }
 
-    /** What its caller has got of a function that returned. */
+    /** Returns the result bytes that the caller received, streamed or whole. */
     public DirectBuffer resultOf(final CallOutcome outcome) {
         return transfer.isStream()
                 ? new UnsafeBuffer(stream, 0, streamed)
                 : new UnsafeBuffer(outcome.resultBytes());
     }
 
-    /** It has ended: a long history has no room for all payloads. */
+    /** Frees the buffers of an ended call, because a long simulation cannot keep all payloads. */
     void dropBytes() {
         payload = null;
         stream = null;

@@ -29,10 +29,10 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
     private final InvokeRequest request = new InvokeRequest();
     private final SimulationRandom habits;
 
-    /** Its calls are alike, and its callers call again at once for as long as they are served. */
+    /** Whether calls are uniform, and callers call again immediately while they are served. */
     private final boolean isSteady;
 
-    /** Of calls that end, in a thousand, after which the caller calls the function again. */
+    /** Chance, per mille, that a caller calls the function again after a call ends. */
     private int againPerMille;
 
     private boolean callsAgain = true;
@@ -54,7 +54,6 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
 
     // ---- callers
 
-    /** Calls a function. */
     SimulatedCall call(
             final String function,
             final long deadlineNs,
@@ -105,7 +104,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
         return call;
     }
 
-    /** What the next call carries. */
+    /** Sets the payload and result sizes of the next call. */
     void carryNext(final Transfer transfer) {
         next = transfer;
     }
@@ -123,7 +122,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
                 isPlain || isSteady ? MIN_PAYLOAD : (int) act.between(MIN_PAYLOAD, 64));
     }
 
-    /** For a while its caller has only a part of a large payload, and reads no stream. */
+    /** Makes the caller withhold part of the payload and stop reading the stream for a while. */
     private void pause(final SimulationRandom act, final SimulatedCall call) {
         call.available = act.below(call.available);
         call.isReading = false;
@@ -135,7 +134,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
                 });
     }
 
-    /** One random act of a caller. */
+    /** Makes or cancels calls at random. */
     void actAtRandom(final SimulationRandom act) {
         if (!isResponsive() || closed) {
             return;
@@ -169,7 +168,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
                 act.perMille(250));
     }
 
-    /** Call after call, which is what bookings are for. */
+    /** May call the same function again, which produces the traffic that bookings serve. */
     private void perhapsCallAgain(final SimulatedCall ended) {
         final boolean hasRun = ended.end == ClientEnd.RAN;
         final int perMille = !isSteady ? againPerMille : hasRun ? 980 : 300;
@@ -186,16 +185,12 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
         }
     }
 
-    /**
-     * For a directed history, before the start: room for many calls, all alike, and none of its own
-     * accord.
-     */
+    /** Sets up a scripted test before the start: many slots, uniform calls, no follow-up calls. */
     void makePlain() {
         isPlain = true;
         callsAgain = false;
     }
 
-    /** From now on callers call no more after an end. */
     void stopCallingAgain() {
         callsAgain = false;
     }
@@ -206,7 +201,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
         protocol.cancel(localNowNs(), call.callId);
     }
 
-    /** Leaves in good order: every open call must end. */
+    /** Closes the client gracefully. Every open call must then end. */
     void close() {
         closed = true;
         protocol.close(localNowNs());
@@ -271,21 +266,21 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
         protocol.onNewLeader(localNowNs(), term);
     }
 
-    // ---- what the balancer says
+    // ---- messages from the balancer
 
     @Override
     protected void onMessage(final Call message, final byte[] bytes) {
         world.wire.deliver(protocol, localNowNs(), bytes);
     }
 
-    // ---- what workers say
+    // ---- messages from workers
 
     void onReply(final byte[] message) {
         checkReadable(message);
         protocol.onWorkerMessage(localNowNs(), new UnsafeBuffer(message), 0, message.length);
     }
 
-    // ---- what the protocol says
+    // ---- protocol output
 
     @Override
     public boolean sendToBalancer(

@@ -17,15 +17,13 @@ import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 
 /**
- * The log, its leaders, timers and sessions: what Aeron Cluster does for the state machine, with
- * its faults. A message to the log is lost only when its leader died or its session is gone; an
- * answer is lost when its leader died, late when the old leader got it out, or dropped by the
- * outbox (rule 30).
+ * Simulates Aeron Cluster and its faults: the Raft log, leaders, timers and sessions. An ingress
+ * message is lost only if its leader died or its session is closed. A response may be lost or
+ * delayed when its leader dies, or be dropped by the outbox (rule 30).
  */
 public final class SimulatedCluster {
     /**
-     * Where the clocks of the leaders count from, so that an offset never makes a negative
-     * timestamp.
+     * The origin of the leaders' clocks, large enough that no offset makes a timestamp negative.
      */
     private static final long EPOCH_NS = 1_700_000_000L * SECOND;
 
@@ -80,7 +78,6 @@ public final class SimulatedCluster {
         random = SimulationRandom.of(seed, "election", 0);
     }
 
-    /** The current leadership term. */
     long term() {
         return term;
     }
@@ -89,34 +86,31 @@ public final class SimulatedCluster {
         return leaderUp;
     }
 
-    /** Holds messages like this back, with what follows them on their session. */
+    /** Delays matching ingress messages, and all later messages of their session. */
     public void holdBack(final Predicate<List<Call>> messages, final long delayNs) {
         heldBack = messages;
         heldBackNs = delayNs;
     }
 
-    /** How many answers in a thousand the outbox of the leader drops. */
+    /** Sets the share of responses, per mille, that the leader's outbox drops. */
     void outboxDropsPerMille(final int times) {
         outboxDropsPerMille = times;
     }
 
-    /** From now on nothing is lost but by what was already decided. */
+    /** Stops losing messages, except through faults that are already scheduled. */
     void becomeReliable() {
         reliable = true;
         outboxDropsPerMille = 0;
     }
 
-    /** From now on no message takes longer than a few milliseconds. */
+    /** Limits the latency of further messages to a few milliseconds. */
     void becomePunctual() {
         delayedPerMille = 0;
     }
 
     // ---- leaders
 
-    /**
-     * The first leader, or the next one after {@link #killLeader()}, with a clock that is off by
-     * this much.
-     */
+    /** Elects the first leader, or the next after {@link #killLeader()}, with a clock offset. */
     void elect(final long clockOffset) {
         random = SimulationRandom.of(seed, "election", ++elections);
         term += 1 + (term >= 0 && random.perMille(100) ? 1 : 0);
@@ -132,14 +126,14 @@ public final class SimulatedCluster {
         watchSessions(term);
     }
 
-    /** Later terms begin at the newest feature level. Returns whether that is a change. */
+    /** Makes later terms use the newest feature level. Returns whether that is a change. */
     boolean raiseLevel() {
         final boolean isRaised = featureLevel < FeatureLevel.NEWEST;
         featureLevel = FeatureLevel.NEWEST;
         return isRaised;
     }
 
-    /** The clock of the leader jumps; its timers go by it (they are due early, or late). */
+    /** Makes the leader's clock jump, so that its timers fire early or late. */
     void jumpClock(final long byNs) {
         trace.add("cluster", () -> "clock jumps by " + byNs / MS + "ms");
         clockOffsetNs += byNs;
@@ -148,8 +142,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * The leader dies: what was sent to it is lost or committed without an answer, its answers are
-     * cut or late.
+     * Kills the leader. Ingress in flight is lost, or committed without a response. Responses in
+     * flight may be lost or delayed.
      */
     void killLeader() {
         leaderUp = false;
@@ -161,9 +155,7 @@ public final class SimulatedCluster {
         }
     }
 
-    /**
-     * All nodes restart: the next leader closes every session. To be called before {@link #elect}.
-     */
+    /** Marks all sessions for closing, as in a full restart. Call before {@link #elect}. */
     void closeAllSessionsSoon() {
         for (final SimulatedSession session : List.copyOf(sessions.values())) {
             time.after(random.between(0, 3 * SECOND), () -> loseAtOwner(session));
@@ -171,10 +163,7 @@ public final class SimulatedCluster {
         }
     }
 
-    /**
-     * After a whole restart: the leader logs the closes, some before and some after their owners
-     * are back.
-     */
+    /** Logs the session closes after a full restart, some only after their owners reconnect. */
     void logAllCloses() {
         for (final SimulatedSession session : List.copyOf(sessions.values())) {
             if (session.closing) {
@@ -185,10 +174,10 @@ public final class SimulatedCluster {
     }
 
     /**
-     * A backup is put in the place of the log: sessions and timers of the log since are known to
-     * nobody, terms and session ids count from further back. To be called while no leader is up.
+     * Replaces the Raft log with a backup: all sessions and timers are forgotten, and terms and
+     * session IDs resume from lower values. Call only while there is no leader.
      *
-     * @param epoch what every leader from here on tells the log.
+     * @param epoch the restored epoch that every later leader writes to the Raft log.
      */
     void restore(final int epoch, final SimulationRandom ofRestore) {
         restoredEpoch = epoch;
@@ -253,7 +242,7 @@ public final class SimulatedCluster {
 
     // ---- sessions
 
-    /** Opens a session, or tells the owner that it failed. */
+    /** Opens a session, or notifies the owner of the failure. */
     void connect(final SimulatedSession.Owner owner) {
         final SimulationRandom random =
                 SimulationRandom.of(
@@ -282,7 +271,6 @@ public final class SimulatedCluster {
                 });
     }
 
-    /** The owner closes its end. */
     void closeByOwner(final SimulatedSession session) {
         session.openForOwner = false;
         if (session.random.perMille(500)) {
@@ -290,13 +278,13 @@ public final class SimulatedCluster {
         }
     }
 
-    /** The process of the owner died; the leader sees it soon, or at the session time-out. */
+    /** Schedules the close of a crashed owner's session, at the latest at the session timeout. */
     void ownerDied(final SimulatedSession session) {
         session.openForOwner = false;
         closeInLog(session, session.random.between(50 * MS, SESSION_TIMEOUT_NS));
     }
 
-    /** The connection breaks: the owner sees it, the leader too, each in its own time. */
+    /** Breaks the connection. The owner and the leader each notice after a random delay. */
     void breakSession(final SimulatedSession session) {
         closeInLog(session, session.random.between(0, SESSION_TIMEOUT_NS));
         time.after(session.random.between(0, 4 * SECOND), () -> loseAtOwner(session));
@@ -354,16 +342,12 @@ public final class SimulatedCluster {
 
     // ---- ingress
 
-    /**
-     * Sends one message to the log, as a client or worker has encoded it.
-     *
-     * @return false if it is certain that it did not leave.
-     */
+    /** Sends an encoded message to the Raft log. Returns false if it was certainly not sent. */
     boolean send(final SimulatedSession session, final DirectBuffer message, final int length) {
         return !isPressed(session) && send(session, wire.decode(session.id, message, length));
     }
 
-    /** Sends the commands of one message, with time 0, which the log sets. */
+    /** Sends the commands of one message. Their timestamp of 0 is replaced when they are logged. */
     boolean send(final SimulatedSession session, final Consumer<PlacementCommands> message) {
         if (isPressed(session)) {
             return false;

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The CPUs of one life of a worker. Everything that computes shares equally what other programs
- * leave, and gets one core at most. Amounts of CPU are in millicores.
+ * The CPUs of one worker process. Computing jobs share equally the CPU that other programs leave,
+ * and each gets at most one core. CPU amounts are in millicores.
  */
 public final class SimulatedCpu {
-    /** What a sandbox has used since it was last sampled. */
+    /** A sandbox's CPU time and CPU wait time since it was last sampled. */
     record Sample(long sandboxId, long cpuNs, long waitNs, boolean isStart) {}
 
-    /** A run or a start that computes. */
+    /** A run or a sandbox start that needs CPU. */
     private static final class Job {
         private final long sandboxId;
         private final boolean isStart;
@@ -48,7 +48,7 @@ public final class SimulatedCpu {
     public int cores;
     int speed;
 
-    /** Whether a fault of the host fails every start of a process. */
+    /** Whether a host fault makes every start of a process sandbox fail. */
     boolean isFaulty;
 
     private final VirtualTime time;
@@ -71,7 +71,7 @@ public final class SimulatedCpu {
         return Math.max(cores / 10, cores - takenByOthers);
     }
 
-    /** Other programs take this much from now on. */
+    /** Sets the amount of CPU that other programs use from now on. */
     void loseToOthers(final int millicores) {
         advance();
         takenByOthers = millicores;
@@ -79,11 +79,10 @@ public final class SimulatedCpu {
     }
 
     /**
-     * Computes for a part of the duration, which a slow or crowded CPU stretches, and waits for the
-     * rest.
+     * Computes for part of the duration, longer on a slow or contended CPU, and waits for the rest.
      *
-     * @param computing that part, in thousandths.
-     * @param isWanted false once the sandbox or the run is gone.
+     * @param computing the computing part, per mille.
+     * @param isWanted returns false once the sandbox or the run is gone.
      */
     void spend(
             final long sandboxId,
@@ -105,7 +104,7 @@ public final class SimulatedCpu {
         plan();
     }
 
-    /** What was used since the previous call. */
+    /** Returns the CPU use since the previous call. */
     List<Sample> takeSamples() {
         advance();
         plan();
@@ -115,7 +114,7 @@ public final class SimulatedCpu {
         return taken;
     }
 
-    /** The thousandths of a core that each job gets. */
+    /** Returns the millicores that each job gets. */
     private long rate() {
         return Math.max(1, Math.min(1_000, available() / jobs.size()));
     }
@@ -138,7 +137,7 @@ public final class SimulatedCpu {
         }
     }
 
-    /** Wakes when the first job is done, unless another plan has been made by then. */
+    /** Schedules a wake-up for when the first job finishes, superseding earlier wake-ups. */
     private void plan() {
         final long plan = ++plans;
         jobs.stream()

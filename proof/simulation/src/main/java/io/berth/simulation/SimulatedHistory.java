@@ -28,8 +28,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What clients and workers record, as their processes do, and the checker that drills use: it knows
- * nothing of the log but which limits operators have set.
+ * Records the history of clients and workers as the real processes do, and verifies it with the
+ * checker that drills use. From the Raft log, that checker learns only the configured limits.
  */
 public final class SimulatedHistory {
     private static final AnswerReason[] REASONS = new AnswerReason[EndReason.values().length];
@@ -45,7 +45,7 @@ public final class SimulatedHistory {
     private final History operator;
     private final Set<Long> tenants = new TreeSet<>();
 
-    /** Functions, and whose they are. */
+    /** The tenant key of each function, by function ID. */
     private final Map<Long, Long> functions = new TreeMap<>();
 
     private int parts;
@@ -54,25 +54,25 @@ public final class SimulatedHistory {
     SimulatedHistory(final VirtualTime time) {
         this.time = time;
         operator = begin(SourceKind.DRILL, "operator");
-        operator.strike(0, Strike.CUT); // anything may be, at any time, and nobody says so
+        operator.strike(0, Strike.CUT); // Tell the checker that any fault may occur at any time.
     }
 
-    /** Begins the part of a life of a process. */
+    /** Starts the history of a newly started process. */
     HistoryFeed begin(final SourceKind kind, final String name) {
         return new HistoryFeed(checker, parts++, kind, name, time::nowNs);
     }
 
-    /** A process has died. */
+    /** Records that a process has died. */
     void gone(final String name) {
         operator.gone(ProcessKey.of(name));
     }
 
-    /** A process stands still, or goes on. */
+    /** Records that a process has stalled or resumed. */
     void stands(final String name, final boolean still) {
         operator.strike(ProcessKey.of(name), still ? Strike.STOP : Strike.CONT);
     }
 
-    /** Operators have been told what is in force. */
+    /** Records the limits that a successful operator command has set. */
     public void onStep(final Step step, final KnownLimits limits) {
         final Call result = step.adminResult();
         if (result == null || !step.isDone()) {
@@ -98,7 +98,7 @@ public final class SimulatedHistory {
         }
     }
 
-    /** The state went back: which limits it has is not known any more. */
+    /** Marks all limits as unknown, because a restore has rolled the state back. */
     public void restored() {
         tenants.forEach(key -> operator.limit(LimitKind.TENANT, key, key, -1, LimitPhase.IN_FORCE));
         functions.forEach((id, tenant) -> reservation(id, tenant, -1));
@@ -120,7 +120,7 @@ public final class SimulatedHistory {
         operator.limit(LimitKind.FUNCTION, functionId, tenant, limit, LimitPhase.IN_FORCE);
     }
 
-    /** Everything must have ended. @throws CheckFailure where a promise was broken. */
+    /** Checks the final history; throws {@link CheckFailure} if it breaks a guarantee. */
     void finish() {
         operator.quiet();
         report = checker.finish();
@@ -129,12 +129,12 @@ public final class SimulatedHistory {
         }
     }
 
-    /** What came of it, null: it is not over. */
+    /** Returns the checker's report, or null before {@link #finish()}. */
     HistoryReport report() {
         return report;
     }
 
-    // ---- what a client says
+    // ---- client records
 
     static void asked(final History history, final SimulatedCall call, final long deadlineNs) {
         history.asked(call.number, 0, 0, call.safeToRepeat, deadlineNs);

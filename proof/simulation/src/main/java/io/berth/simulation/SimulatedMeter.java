@@ -5,19 +5,18 @@ import static io.berth.simulation.VirtualTime.MS;
 import io.berth.worker.protocol.LoadListener;
 import java.util.List;
 
-/** Samples the CPUs of a worker for its real protocol: truthfully, late, wrongly or not at all. */
+/** Samples a worker's CPUs for the real worker protocol: correctly, late, wrongly or not at all. */
 final class SimulatedMeter {
-    /** How it behaves. */
     enum Mode {
         TRUTHFUL,
-        /** Rounds come at any time, and tell of the round before. */
+        /** Samples come at irregular times and describe the previous round. */
         LATE,
         STOPPED,
         /** Any figure may be out of range. */
         ABSURD,
-        /** It repeats its last round, whatever happens. */
+        /** The meter keeps repeating its last sample. */
         STUCK,
-        /** Everything is free in one round, and taken in the next. */
+        /** The meter alternately reports all CPU as free and all as taken. */
         OSCILLATING
     }
 

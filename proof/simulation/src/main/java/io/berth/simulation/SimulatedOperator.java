@@ -42,10 +42,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/**
- * Someone who initialises the cell, and then changes functions and limits at random and looks at
- * everything.
- */
+/** An operator who initialises the cluster and then sends random changes and queries. */
 final class SimulatedOperator extends SimulatedProcess {
     final SimulatedPublisher publisher;
     private final World world;
@@ -64,7 +61,7 @@ final class SimulatedOperator extends SimulatedProcess {
         return initialised;
     }
 
-    /** The settings that the cell is given. */
+    /** Returns the settings with which the cluster is initialised. */
     CellSettings cell() {
         if (cell == null) {
             cell = world.workload.cell();
@@ -75,7 +72,7 @@ final class SimulatedOperator extends SimulatedProcess {
         return cell;
     }
 
-    /** Raises the cell epoch; a repeat of it is refused. */
+    /** Raises the cluster epoch. The state machine rejects a duplicate of this command. */
     void raiseCellEpoch(final int epoch, final long settleNs) {
         if (session() != null) {
             send(
@@ -91,12 +88,12 @@ final class SimulatedOperator extends SimulatedProcess {
         }
     }
 
-    /** Says that the machine of a worker is gone. */
+    /** Declares that a worker's host is permanently gone. */
     void forget(final String worker) {
         send(log -> log.receive(0, new ForgetWorker(session().id, ++correlationId, worker)));
     }
 
-    /** One random act. */
+    /** Sends random operator commands. */
     void actAtRandom(final SimulationRandom act) {
         if (session() == null || !initialised) {
             return;
@@ -111,12 +108,12 @@ final class SimulatedOperator extends SimulatedProcess {
         }
     }
 
-    /** The longest lease that was ever asked for; 0: none. */
+    /** Returns the longest lease requested so far, or 0 if none was. */
     long longestLeaseNs() {
         return longestLeaseNs;
     }
 
-    /** Beside every other act. Some leases are out of range. */
+    /** May send a command about bookings or payloads. Some requested leases are out of range. */
     private void actOnBookings(final int act, final SimulationRandom random) {
         final long session = session().id;
         final long id = ++correlationId;
@@ -168,7 +165,7 @@ final class SimulatedOperator extends SimulatedProcess {
         }
     }
 
-    /** Something that is done to the fleet, the policy or an invocation. */
+    /** Sends a random command about workers, zones, the policy or invocations. */
     private void touch(final int act, final SimulationRandom random) {
         final long session = session().id;
         final long id = ++correlationId;
@@ -208,7 +205,7 @@ final class SimulatedOperator extends SimulatedProcess {
         return random.perMille(500) ? 0 : random.between(100 * MS, 20 * SECOND);
     }
 
-    /** The id of an open invocation, or of none. */
+    /** Returns the ID of an open invocation, or occasionally an unknown ID. */
     private long anyInvocation(final SimulationRandom random) {
         final List<Long> open = List.copyOf(world.checker.state().open().keySet());
         return open.isEmpty() || random.perMille(50)
@@ -216,7 +213,7 @@ final class SimulatedOperator extends SimulatedProcess {
                 : open.get(random.below(open.size()));
     }
 
-    /** Puts every worker and zone back into use. */
+    /** Undrains every worker and restores every zone. */
     void putBackIntoUse() {
         if (!world.workload.isTouched()) {
             return;
@@ -267,7 +264,7 @@ final class SimulatedOperator extends SimulatedProcess {
         }
     }
 
-    /** Creates every function but the last of the catalog. */
+    /** Creates every function of the catalog except the last. */
     void createAll() {
         world.workload.drawingFrom(random);
         final List<String> names = world.functions.names();
@@ -279,7 +276,7 @@ final class SimulatedOperator extends SimulatedProcess {
         }
     }
 
-    /** Some numbers are out of range. */
+    /** Sets a random number of slots per sandbox, which is sometimes out of range. */
     private void share(final String name, final SimulationRandom random) {
         setPerSandbox(
                 name, (int) (random.perMille(150) ? random.between(63, 65) : random.between(1, 4)));
@@ -315,7 +312,7 @@ final class SimulatedOperator extends SimulatedProcess {
         setTenant(tenant, limits, -1);
     }
 
-    /** A negative quota stays as it is. */
+    /** Sets a tenant's limits. A negative {@code memoryQuotaMb} leaves the quota unchanged. */
     void setTenant(
             final String tenant, final Workload.TenantLimits limits, final int memoryQuotaMb) {
         send(
@@ -348,7 +345,7 @@ final class SimulatedOperator extends SimulatedProcess {
         }
     }
 
-    /** Sends what is made of its session and a new correlation id. */
+    /** Sends the message that is built from the session ID and a new correlation ID. */
     void say(final BiFunction<Long, Long, IngressMessage> message) {
         send(log -> log.receive(0, message.apply(session().id, ++correlationId)));
     }
@@ -361,12 +358,12 @@ final class SimulatedOperator extends SimulatedProcess {
 
     @Override
     protected void onStart() {
-        // nothing is kept between lives
+        // The operator has no state to reset.
     }
 
     @Override
     protected void onCrash() {
-        // nothing is kept between lives
+        // The operator has no state to reset.
     }
 
     @Override
@@ -389,12 +386,12 @@ final class SimulatedOperator extends SimulatedProcess {
 
     @Override
     protected void onDisconnected() {
-        // the process connects again by itself
+        // The superclass reconnects automatically.
     }
 
     @Override
     protected void onNewLeader(final long term) {
-        // what was lost is not missed: the next act is at random
+        // Lost commands need no retry, because they are random anyway.
     }
 
     @Override

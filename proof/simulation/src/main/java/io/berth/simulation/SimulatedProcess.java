@@ -11,14 +11,11 @@ import java.util.Deque;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A process with a monotonic clock of its own, a cluster session that it opens again when it is
- * lost, and a life that may stall, crash and begin again.
+ * A simulated process that can stall, crash and restart. It has its own monotonic clock and reopens
+ * its cluster session when that is lost. A "life" lasts from a start to a crash.
  */
 public abstract class SimulatedProcess implements SimulatedSession.Owner {
-    /**
-     * Faster or slower than true time by at most this, in millionths; the lease leaves 1 % (rule
-     * 24).
-     */
+    /** Maximum clock drift in either direction, in ppm. The lease tolerates 1 % (rule 24). */
     private static final int MAX_DRIFT_PPM = 4_000;
 
     protected final VirtualTime time;
@@ -26,7 +23,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
     protected final RecentLines trace;
     protected final SimulatedCluster cluster;
 
-    /** What this life announces. */
+    /** The schema version that the process announces until its next restart. */
     protected int schemaVersion = PeerVersionDecoder.SCHEMA_VERSION;
 
     private final String name;
@@ -35,7 +32,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
     private final long driftPpm;
     private final Deque<Runnable> inbox = new ArrayDeque<>();
 
-    /** Grows with each crash; what was on its way to an earlier life is lost. */
+    /** The number of crashes so far. Messages sent to the process before a crash are lost. */
     private long life;
 
     private boolean running;
@@ -69,7 +66,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
         return schemaVersion;
     }
 
-    /** A released program drops a message of a version that it does not know. */
+    /** Fails if the message's schema version is too new, since a real process would drop it. */
     protected final void checkReadable(final byte[] message) {
         final int version = Downgrade.versionOf(new UnsafeBuffer(message));
         if (version > schemaVersion) {
@@ -82,7 +79,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
         }
     }
 
-    /** What this process reads from its monotonic clock. */
+    /** Returns the time on this process's monotonic clock. */
     public final long localNowNs() {
         return clockOffsetNs + time.nowNs() + time.nowNs() / 1_000_000 * driftPpm;
     }
@@ -109,9 +106,8 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
         return session;
     }
 
-    // ---- life
+    // ---- lifecycle
 
-    /** Begins a life. */
     final void start() {
         running = true;
         trace.add(name, () -> "starts");
@@ -120,14 +116,13 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
         poll(life);
     }
 
-    /** Begins a new life, unless one has begun or there is to be none. */
+    /** Restarts the process, unless it is already running or has been replaced. */
     final void startAgain() {
         if (!running && !isRetired()) {
             start();
         }
     }
 
-    /** The process dies at once. */
     final void crash() {
         if (!running) {
             return;
@@ -146,7 +141,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
         onCrash();
     }
 
-    /** The process does nothing for a while: what comes in waits. */
+    /** Pauses the process for a while. Incoming messages are queued until it resumes. */
     final void stall(final long durationNs) {
         if (!running || isStalled()) {
             return;
@@ -193,7 +188,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
                 });
     }
 
-    /** Something reaches this process from outside: now, after its stall, or never. */
+    /** Delivers an event now or after the current stall, or drops it if the process crashed. */
     protected final void receive(final long sentToLife, final Runnable action) {
         if (sentToLife != life || !running) {
             return;
@@ -205,7 +200,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
         }
     }
 
-    /** Something inside this process happens after a while, unless it dies before. */
+    /** Schedules an action in this process. A crash cancels the action. */
     protected final void later(final long delayNs, final Runnable action) {
         final long plannedLife = life;
         time.after(delayNs, () -> receive(plannedLife, action));
@@ -213,7 +208,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
 
     // ---- session
 
-    /** Gives up the session, if any, and opens another. */
+    /** Closes the current session, if any, and opens a new one. */
     protected final void replaceSession() {
         if (session != null) {
             final SimulatedSession old = session;
@@ -223,9 +218,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
         connect();
     }
 
-    /**
-     * The connection breaks; this end sees it at once, the log only at the time-out of the session.
-     */
+    /** Drops the session on this side. The leader notices only at the session timeout. */
     public final void loseSessionUnnoticed() {
         final SimulatedSession lost = session;
         lost.openForOwner = false;
@@ -308,21 +301,21 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
                 });
     }
 
-    // ---- what a process is
+    // ---- hooks for subclasses
 
-    /** True if it does not come back when it ends. */
+    /** Returns whether the process has been replaced and must not restart. */
     protected boolean isRetired() {
         return false;
     }
 
-    /** It will do nothing for this long. */
+    /** Called when the process stalls for the given duration. */
     protected void onStall(final long durationNs) {
-        // nothing to account for
+        // Does nothing by default.
     }
 
-    /** It goes on. */
+    /** Called when the process resumes after a stall. */
     protected void onResume() {
-        // nothing to account for
+        // Does nothing by default.
     }
 
     protected abstract void onStart();
@@ -337,6 +330,6 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
 
     protected abstract void onNewLeader(long term);
 
-    /** The balancer says something; {@code bytes} are what it has encoded. */
+    /** Handles a message from the balancer; {@code bytes} is its encoded form. */
     protected abstract void onMessage(Call message, byte[] bytes);
 }

@@ -16,9 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The operator's work on versions and aliases: a list, then a change by what it shows. */
+/** An operator who lists a function's versions and aliases, and then changes one of them. */
 final class SimulatedPublisher {
-    /** Two of one tenant, and one beside a function that has no versions. */
+    /** Two functions of one tenant, and a third whose tenant also has an unversioned function. */
     private static final List<String> FUNCTIONS = List.of("f0", "f3", "f1");
 
     private static final List<FunctionAction> ACTIONS =
@@ -31,14 +31,14 @@ final class SimulatedPublisher {
     private final World world;
     private final Map<Long, Question> asked = new HashMap<>();
 
-    /** By function, what was listed last. */
+    /** The most recently listed versions and aliases, by function name. */
     private final Map<String, List<Qualifier>> listed = new HashMap<>();
 
     SimulatedPublisher(final World world) {
         this.world = world;
     }
 
-    /** A name for a caller; its version or alias may be gone by now. */
+    /** Returns a function name to call. Its version or alias may have been deleted. */
     String toCall(final SimulationRandom caller) {
         final String function = world.functions.any(caller);
         return listed.containsKey(function) && caller.perMille(900)
@@ -86,7 +86,7 @@ final class SimulatedPublisher {
         }
     }
 
-    /** Some changes name what is not there, or a route that can't be. */
+    /** Builds a random change, which may name a missing version or an invalid route. */
     private ChangeFunction change(final Question question, final Guard guard) {
         final SimulationRandom act = question.act;
         final List<Qualifier> items = listed.get(question.function);

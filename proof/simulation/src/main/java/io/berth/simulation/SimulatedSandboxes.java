@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The sandboxes of one life of a worker: starts that take time or fail, runs that end, fail, last
- * too long or get stuck.
+ * The sandboxes of one worker process. Starts take time and may fail; runs complete, fail, time out
+ * or get stuck.
  */
 public final class SimulatedSandboxes extends WorkerSandboxes {
     private final World world;
@@ -29,7 +29,7 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
         this.random = random;
     }
 
-    /** True if the sandbox is there and could run something now. */
+    /** Returns whether the sandbox exists, has started and is not stopping. */
     public boolean isReady(final long sandboxId) {
         final Sandbox sandbox = sandboxes.get(sandboxId);
         return sandbox != null && sandbox.ready;
@@ -39,7 +39,7 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
         return sandboxes.size();
     }
 
-    /** What runs though its time limit has passed that long ago, or null. */
+    /** Returns an uninterrupted run more than {@code slackNs} past its timeout, or null. */
     public SandboxRun overdue(final long slackNs) {
         for (final SandboxRun run : runs()) {
             if (!run.interrupted && worker.localNowNs() - run.dueNs > slackNs) {
@@ -49,12 +49,11 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
         return null;
     }
 
-    /** True if something runs that would never end. */
     boolean hasEndlessRun() {
         return runs().stream().anyMatch(run -> run.endless);
     }
 
-    /** True if the sandbox is there in any state, also while it is being stopped. */
+    /** Returns whether the sandbox exists in any state, including while it stops. */
     public boolean holds(final long sandboxId) {
         return sandboxes.containsKey(sandboxId);
     }
@@ -91,7 +90,7 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
                 });
     }
 
-    /** A synthetic sandbox only waits. */
+    /** Simulates the start-up time. A synthetic sandbox waits without using CPU. */
     private void startUp(final Sandbox sandbox, final long durationNs, final Runnable done) {
         if (worker.cpu() == null || sandbox.kind == SandboxKind.SYNTHETIC) {
             worker.inside(durationNs, done);
@@ -107,7 +106,7 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
         }
     }
 
-    /** All that is there, also what is being stopped, fits. */
+    /** Checks that all sandboxes, including those that are stopping, fit on the worker. */
     private void checkRoom() {
         int usedMb = 0;
         for (final Sandbox sandbox : sandboxes.values()) {
@@ -203,7 +202,7 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
         }
     }
 
-    /** Most shared ones are like a process: a run in it can't be ended alone. */
+    /** Most shared sandboxes act like a process, in which a single run cannot be killed. */
     private static boolean endsAsAWhole(final Sandbox sandbox) {
         return sandbox.slots.length > 1 && sandbox.id % 4 != 3;
     }

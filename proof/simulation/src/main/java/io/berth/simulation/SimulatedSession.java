@@ -1,70 +1,67 @@
 package io.berth.simulation;
 
 /**
- * A cluster session as its two ends see it. Ingress and egress are in order; around a leader change
- * messages vanish without a word, and what the old leader sent may still come later with its old
- * term.
+ * A cluster session as its two ends see it. Ingress and egress are ordered. Around a leader change
+ * messages are silently lost, and the old leader's messages may arrive late with its term.
  */
 final class SimulatedSession {
     /** The end of a session at a client, worker or operator. */
     interface Owner {
         void onSessionOpened(SimulatedSession session);
 
-        /** The cluster refused or there was no leader to answer. */
+        /** Called when the cluster rejected the connection or had no leader. */
         void onConnectFailed();
 
-        /**
-         * @param bytes the message as it was encoded, or null.
-         */
+        /** Delivers an egress message; {@code bytes} is its encoded form, or null. */
         void onEgress(
                 SimulatedSession session, Call message, byte[] bytes, long term, long egressNumber);
 
         void onNewLeader(SimulatedSession session, long term);
 
-        /** The session is gone, as far as this end can tell. */
+        /** Called when the owner detects that the session is closed. */
         void onSessionLost(SimulatedSession session);
 
-        /** True while the process sends keep-alives and drains what comes. */
+        /** Returns whether the process sends keep-alives and reads incoming messages. */
         boolean isResponsive();
 
         String name();
 
-        /** The newest version of the schemas that it announces. */
+        /** Returns the newest schema version that the owner announces. */
         int schemaVersion();
     }
 
     final long id;
     final Owner owner;
 
-    /** Open for the log: not yet closed by an entry. */
+    /** True until a Raft log entry closes the session. */
     boolean openInLog = true;
 
-    /** Open for its owner. */
+    /** True until the owner closes the session or detects its loss. */
     boolean openForOwner = true;
 
-    /** A close is on its way into the log. */
+    /** Whether the close of the session is about to be logged. */
     boolean closing;
 
     /** The term whose leader the owner sends to. */
     long ownerTerm;
 
-    /** Number of the last egress message, and the term it counts in (rule 5). */
+    /** The number of the last egress message. Numbers restart in each term (rule 5). */
     long egressNumber;
 
     long egressTerm;
 
-    /** Until then nothing that its owner sends fits in. */
+    /** The time until which the owner's sends fail with back pressure. */
     long pressedUntilNs;
 
-    /** What the delays of this session are drawn from. */
+    /** The generator for this session's delays. */
     final SimulationRandom random;
 
-    /** Messages of either direction arrive no earlier than the ones before them. */
+    /** The arrival time of the latest ingress message; later messages must not overtake it. */
     long ingressArrivalNs;
 
     long egressArrivalNs;
 
-    /** When the owner last gave a sign of life that the leader saw. */
+    /** The time at which the leader last heard from the owner. */
     long lastHeardNs;
 
     SimulatedSession(

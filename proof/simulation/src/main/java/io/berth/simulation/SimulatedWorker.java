@@ -40,10 +40,10 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
     private long retiredIncarnation;
 
     /**
-     * @param name of the process.
-     * @param registeredName that it says at its Hello.
-     * @param place which of the workers it is: decides its size and zone.
-     * @param number of the process, for its endpoint.
+     * @param name the unique name of the process.
+     * @param registeredName the name that the worker sends in its Hello.
+     * @param place the worker's index in the fleet, which determines its size and zone.
+     * @param number the index of the process, which determines its endpoint.
      */
     SimulatedWorker(
             final World world,
@@ -77,7 +77,7 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
         return place;
     }
 
-    /** Another process has taken its place: when this one ends, it stays away. */
+    /** Marks this process as replaced, so that it does not restart after it exits. */
     void retire() {
         retired = true;
         retiredIncarnation = protocol.incarnation();
@@ -107,7 +107,7 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
         return sandboxes.runs();
     }
 
-    /** What this life has. */
+    /** Returns the capacity and labels that the worker has until its next restart. */
     Workload.Shape shape() {
         return shape;
     }
@@ -116,23 +116,23 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
         return sandboxes;
     }
 
-    /** The CPUs of this life; null in a simulation without CPUs. */
+    /** Returns the worker's CPUs, or null if the simulation does not model CPUs. */
     public SimulatedCpu cpu() {
         return cpu;
     }
 
-    /** Null if this life reports no load. */
+    /** Returns the CPU meter, or null if this process reports no load. */
     public SimulatedMeter meter() {
         return meter;
     }
 
-    /** Gives this life CPUs, and a meter if it is to report their load. */
+    /** Gives the process CPUs and, if {@code isMetered}, a meter that reports their load. */
     void installCpus(final SimulationRandom ofCpus, final boolean isMetered) {
         cpu = new SimulatedCpu(time, this, ofCpus);
         meter = isMetered ? new SimulatedMeter(this, cpu, ofCpus) : null;
     }
 
-    /** A graceful stop; the process ends when it is done and begins again later. */
+    /** Starts a graceful stop. The process exits when it has drained, and restarts later. */
     void drain() {
         trace.add(name(), () -> "drains");
         protocol.drain(localNowNs());
@@ -196,7 +196,7 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
         protocol.poll(localNowNs());
         world.checker.onWorkerTurn(this);
         if (retired && protocol.incarnation() != retiredIncarnation) {
-            // It has stopped all it held and would begin anew under a name that is in use.
+            // The worker would register a new incarnation under its successor's name.
             crash();
         }
     }
@@ -216,14 +216,14 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
         protocol.onNewLeader(localNowNs(), term);
     }
 
-    // ---- what the balancer says
+    // ---- messages from the balancer
 
     @Override
     protected void onMessage(final Call message, final byte[] bytes) {
         world.wire.deliver(protocol, localNowNs(), bytes);
     }
 
-    // ---- what callers say
+    // ---- messages from callers
 
     void onCaller(final byte[] message, final long replyTo) {
         checkReadable(message);
@@ -233,8 +233,8 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
     }
 
     /**
-     * Whether the payload of the run that begins is whole, under a placement that the balancer
-     * made; that of a booking tells no length.
+     * Returns whether the starting run has an authentic placement and a payload of the placed
+     * length. A booking's placement states no length.
      */
     public boolean mayBelieveThePayload() {
         final RunDecoder run = sandboxes.beginning;
@@ -243,9 +243,9 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
                 && verifier.verify(run);
     }
 
-    // ---- what the sandboxes say
+    // ---- sandbox events
 
-    /** Something inside a sandbox of this life happens after a while. */
+    /** Schedules a sandbox event. A crash of the worker cancels the event. */
     void inside(final long delayNs, final Runnable action) {
         later(delayNs, action);
     }
@@ -272,7 +272,7 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
                 run.result());
     }
 
-    // ---- what the protocol says
+    // ---- protocol output
 
     @Override
     public boolean sendToBalancer(final DirectBuffer message, final int length) {
@@ -284,7 +284,7 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
         return isSent;
     }
 
-    /** Without it no client gets a booking, and nothing is in the log. */
+    /** Drops the message unless bookings or sharing are on; clients then get no bookings. */
     @Override
     public boolean sendBookingUse(final DirectBuffer message, final int length) {
         return !world.settings.bookings() && !world.settings.sharing()

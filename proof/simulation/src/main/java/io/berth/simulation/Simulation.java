@@ -12,14 +12,14 @@ import io.berth.simulation.view.StateView;
 import java.util.function.BooleanSupplier;
 
 /**
- * Berth in one thread, from a seed: the real state machine behind a simulated log, real client and
- * worker protocols, a virtual clock, and whatever can go wrong going wrong. Every entry is checked;
- * at the end faults stop, and everything that is open must end and nothing stay held.
+ * Simulates Berth in one thread from a seed: the real state machine behind a simulated Raft log,
+ * the real client and worker protocols, a virtual clock and injected faults. Every entry is
+ * checked. Finally the faults stop, all open calls must end and all slots must be released.
  *
- * <p>Single threaded. The same settings give the same run, with the same digest.
+ * <p>Deterministic: the same settings give the same run, with the same digest.
  */
 public final class Simulation {
-    /** Longest grace, time limit and margin, a report, and some more. */
+    /** Time to settle: the longest grace period, timeout and margin, a report, and some slack. */
     private static final long QUIET_NS = 240 * SECOND;
 
     private static final long START_NS = 60 * SECOND;
@@ -33,19 +33,13 @@ public final class Simulation {
         this(settings, Tampering.NONE);
     }
 
-    /**
-     * @param tampering plants a violation that the checker has to find.
-     */
+    /** Creates a simulation with an injected violation that the checker must find. */
     public Simulation(final SimulationSettings settings, final Tampering tampering) {
         world = new World(settings, tampering);
         plan = new FaultPlan(world);
     }
 
-    /**
-     * Runs to the end.
-     *
-     * @throws SimulationFailure if something happened that must never happen.
-     */
+    /** Runs the simulation to its end; throws {@link SimulationFailure} if a check fails. */
     public SimulationResult run() {
         try {
             begin();
@@ -64,17 +58,14 @@ public final class Simulation {
         }
     }
 
-    /**
-     * Faults stop; everything open ends, nothing stays held, and every end is one that the contract
-     * allows.
-     */
+    /** Stops the faults and checks that all calls end validly and all slots are released. */
     void finish() {
         quieten();
         if (world.tampering.asksOnlyTheHistory()) {
             pass(QUIET_NS / 4);
         } else {
             checkByTheLog();
-            // One that was given up may run on until it hears of it.
+            // A run on a worker that was declared dead may continue until the worker learns that.
             until(this::nothingRuns, world.time.nowNs() + QUIET_NS, "every run to end");
         }
         world.history.finish();
@@ -105,7 +96,7 @@ public final class Simulation {
         }
     }
 
-    /** All processes start, a leader is elected, the cell is initialised. */
+    /** Elects a leader, starts all processes and waits until the cluster is initialised. */
     void begin() {
         if (!world.settings.faults()) {
             world.cluster.becomeReliable();
@@ -121,12 +112,12 @@ public final class Simulation {
         until(world.operator::isInitialised, START_NS, "the cell to be initialised");
     }
 
-    /** The simulated world, for scenarios. */
+    /** Returns the simulated world, for scripted tests. */
     World world() {
         return world;
     }
 
-    /** Lets things happen until this holds. */
+    /** Runs the simulation until the condition holds; fails after {@code latestNs}. */
     void until(final BooleanSupplier condition, final long latestNs, final String what) {
         while (!condition.getAsBoolean()) {
             if (!world.time.step() || world.time.nowNs() > latestNs) {
@@ -135,14 +126,14 @@ public final class Simulation {
         }
     }
 
-    /** Lets this much time pass. */
+    /** Runs the simulation for the given duration. */
     void pass(final long durationNs) {
         final boolean[] over = new boolean[1];
         world.time.after(durationNs, () -> over[0] = true);
         until(() -> over[0], Long.MAX_VALUE, "time to pass");
     }
 
-    /** No more faults, no more calls; what is down comes up. */
+    /** Stops faults and new calls, and restarts crashed processes. */
     private void quieten() {
         plan.stop();
         world.trace.add("world", () -> "---- quiet from here on ----");
@@ -166,16 +157,13 @@ public final class Simulation {
         putBackIntoUse();
     }
 
-    /** Again and again, as an operator may be without a session. */
+    /** Periodically undrains all workers, because the operator may be without a session. */
     private void putBackIntoUse() {
         world.operator.putBackIntoUse();
         world.time.after(15 * SECOND, this::putBackIntoUse);
     }
 
-    /**
-     * A run that never ends holds its slot for good, as it must; its worker's operator ends the
-     * process.
-     */
+    /** Restarts a worker with an endless run, which would correctly hold its slot forever. */
     private void watchForEndlessRuns(final SimulatedWorker worker) {
         world.time.after(
                 10 * SECOND,
@@ -244,7 +232,7 @@ public final class Simulation {
                 world.coverage.load());
     }
 
-    /** With this much time for acts the run goes the same way up to now. */
+    /** Returns the length of the active phase that reproduces this run up to now. */
     private long activeNs() {
         final long elapsedNs = Math.min(quietNs, world.time.nowNs()) - startedNs;
         return Math.min(world.settings.activeNs(), Math.max(0, elapsedNs) + 1);

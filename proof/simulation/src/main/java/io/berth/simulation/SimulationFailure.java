@@ -3,7 +3,7 @@ package io.berth.simulation;
 import io.berth.simulation.check.CheckFailure;
 import java.util.List;
 
-/** A seed that does not hold: says what was found, where, and what happened last. */
+/** A failed seed: the violation, the entry at which it occurred and the last trace lines. */
 public final class SimulationFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -35,47 +35,45 @@ public final class SimulationFailure extends RuntimeException {
         reason = reasonOf(cause);
     }
 
-    /** The seed to run again. */
     public long seed() {
         return settings.seed();
     }
 
-    /** What the run was made of. */
     public SimulationSettings settings() {
         return settings;
     }
 
-    /** Entries that were applied. */
+    /** Returns the number of entries applied before the failure. */
     public long entries() {
         return entries;
     }
 
-    /** Simulated time with acts after which the run may be quiet and still goes the same way. */
+    /** Returns how long actions must continue, in simulated time, to reproduce the failure. */
     public long activeNs() {
         return activeNs;
     }
 
-    /** Digest of the state machine at the failure: the same each time. */
+    /** Returns the state machine's digest at the failure, which is equal in every replay. */
     public long rollingDigest() {
         return rollingDigest;
     }
 
-    /** The acts that were performed, in order. */
+    /** Returns the actions that were performed, in order. */
     public List<Act> acts() {
         return acts;
     }
 
-    /** What was found, in one line. */
+    /** Returns a one-line description of the violation. */
     public String reason() {
         return reason;
     }
 
-    /** The last lines of what happened. */
+    /** Returns the last lines of the trace. */
     public List<String> tail() {
         return tail;
     }
 
-    /** Which check found it: the same for failures that differ in numbers and names alone. */
+    /** Identifies the failed check. Failures that differ only in numbers and names share a kind. */
     public String kind() {
         final StackTraceElement[] stack = getCause().getStackTrace();
         final String place =

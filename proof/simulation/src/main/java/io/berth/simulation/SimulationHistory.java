@@ -7,18 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A failure that can be had again: what the run is made of, with the acts that are performed, and
- * what came of it.
+ * A reproducible failure: the settings and actions of a run, and the violation that they cause.
  *
- * @param settings to run again.
- * @param reason what was found.
- * @param kind which check found it.
- * @param entries applied until then.
- * @param rollingDigest of the state machine at the failure.
+ * @param reason the description of the violation.
+ * @param kind identifies the failed check.
+ * @param entries number of entries applied before the failure.
+ * @param rollingDigest the state machine's digest at the failure.
  */
 public record SimulationHistory(
         SimulationSettings settings, String reason, String kind, long entries, long rollingDigest) {
-    /** The history of a failure: its acts alone, and no longer than it took. */
+    /** Returns a history limited to the actions and the time that led to the failure. */
     public static SimulationHistory of(final SimulationFailure failure) {
         return new SimulationHistory(
                 failure.settings()
@@ -30,19 +28,19 @@ public record SimulationHistory(
                 failure.rollingDigest());
     }
 
-    /** Number of acts. */
+    /** Returns the number of actions. */
     public int size() {
         return settings.acts().byStream().values().stream().mapToInt(List::size).sum();
     }
 
-    /** True if this failure is the very same. */
+    /** Returns whether the failure has exactly the recorded reason, entry count and digest. */
     public boolean isSame(final SimulationFailure failure) {
         return failure.reason().equals(reason)
                 && failure.entries() == entries
                 && failure.rollingDigest() == rollingDigest;
     }
 
-    /** As numbers, texts, truth values, lists and maps, for a file. */
+    /** Returns the history as numbers, strings, booleans, lists and maps, for writing to a file. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("reason", reason);
@@ -59,7 +57,7 @@ public record SimulationHistory(
         map.put("forgedMacPerMille", settings.forgedMacPerMille());
         map.put("faults", settings.faults());
         map.put("copies", settings.copies());
-        map.put("wire", true); // released programs ask for it
+        map.put("wire", true); // Older releases require this key.
         map.put("restores", settings.restores());
         map.put("bookings", settings.bookings());
         map.put("sharing", settings.sharing());
@@ -72,9 +70,7 @@ public record SimulationHistory(
         return map;
     }
 
-    /**
-     * @throws IllegalArgumentException with one line that says what is wrong.
-     */
+    /** Inverts {@link #toMap()}; throws IllegalArgumentException with a one-line reason. */
     public static SimulationHistory ofMap(final Map<String, ?> map) {
         final Fields fields = new Fields(map);
         final SimulationSettings settings =
@@ -99,7 +95,7 @@ public record SimulationHistory(
                         fields.option("cpus"),
                         fields.option("upgrade"),
                         ActSelection.ofStreams(fields.acts()));
-        fields.truth("wire"); // says nothing any more: every run encodes its messages
+        fields.truth("wire"); // Only validated: every run now encodes its messages.
         return new SimulationHistory(
                 settings,
                 fields.text("reason"),
@@ -108,7 +104,7 @@ public record SimulationHistory(
                 fields.digest());
     }
 
-    /** What a file holds, checked. */
+    /** Reads and validates the fields of a history file. */
     private record Fields(Map<String, ?> map) {
         private Object value(final String name) {
             final Object value = map.get(name);
@@ -138,7 +134,7 @@ public record SimulationHistory(
             return ((Number) value).longValue();
         }
 
-        /** Files of version 0.1 do not have it. */
+        /** Reads an optional flag, which files of version 0.1 lack. */
         private boolean option(final String name) {
             return map.containsKey(name) && truth(name);
         }

@@ -3,21 +3,19 @@ package io.berth.simulation;
 import java.util.Map;
 
 /**
- * What a clean simulation did.
+ * Statistics of a simulation that passed.
  *
- * @param entries log entries applied and checked.
- * @param rollingDigest of the state machine at the end; the same for the same settings.
+ * @param entries Raft log entries applied and checked.
+ * @param rollingDigest the state machine's final digest, which is equal for equal settings.
  * @param durationNs simulated time.
  * @param loads snapshots taken and loaded.
  * @param terms leadership terms.
- * @param calls calls made by callers.
- * @param begun functions begun.
- * @param booked of those, under a booking that had begun one before.
- * @param loadsAmidWork loads of a snapshot that was taken while a sweep was half done.
- * @param loadsAmidReports loads of a snapshot that was taken between the chunks of a report.
- * @param faults how often each kind happened.
- * @param commands how often each command of operators is in the log.
- * @param load how often the rules of load did something.
+ * @param begun function runs started.
+ * @param booked runs started under a booking, except the first run of each booking.
+ * @param loadsAmidWork loaded snapshots that were taken in the middle of a sweep.
+ * @param loadsAmidReports loaded snapshots that were taken between the chunks of a report.
+ * @param commands how often each operator command is in the Raft log.
+ * @param load how often each load-aware placement decision occurred.
  */
 public record SimulationResult(
         long seed,

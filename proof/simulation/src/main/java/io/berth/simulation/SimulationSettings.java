@@ -3,29 +3,24 @@ package io.berth.simulation;
 import io.berth.simulation.workload.Mix;
 
 /**
- * What a simulation is made of.
+ * The parameters of a simulation.
  *
- * @param seed decides everything that is left to chance.
- * @param entries log entries with faults and calls, before the quiet end.
- * @param activeNs simulated time with faults and calls at most, from the first of them on.
- * @param clients number of client processes.
- * @param workers number of worker processes.
- * @param faults false: nothing is lost, nobody fails.
- * @param maxOpenCallsPerClient calls that the callers of one client have open at most.
- * @param forgedMacPerMille payloads in a thousand that carry a certificate nobody gave.
+ * @param entries length of the active phase, which has faults and calls, in Raft log entries.
+ * @param activeNs maximum length of the active phase in simulated time.
+ * @param faults whether messages are lost and processes fail.
+ * @param forgedMacPerMille share of payloads that carry a forged certificate.
  * @param copies whether snapshots are taken and loaded.
- * @param walkEvery entries of which one is followed by a walk over the whole state; 1: every entry.
- * @param traceLines lines kept for a failing seed.
- * @param mix what it is mainly about.
- * @param restores whether all nodes are put back to an older snapshot now and then, without the log
- *     since.
- * @param bookings whether clients ask for bookings.
- * @param sharing whether operators give functions several slots a sandbox.
- * @param transfers whether payloads and results go in chunks, too.
- * @param versions whether versions are published and called, also by aliases.
- * @param cpus whether workers have CPUs, and report their load.
- * @param upgrade whether the cell begins at feature level 2, and is raised to 3 later.
- * @param acts which acts of the plan are performed.
+ * @param walkEvery the whole state is checked after one in this many entries, on average.
+ * @param traceLines number of trace lines kept for a failing seed.
+ * @param mix the type of workload.
+ * @param restores whether all nodes occasionally roll back to a snapshot and lose later entries.
+ * @param bookings whether clients request bookings.
+ * @param sharing whether operators give functions several slots per sandbox.
+ * @param transfers whether some payloads and results are sent in chunks.
+ * @param versions whether versions are published and called, also through aliases.
+ * @param cpus whether workers have CPUs and report their load.
+ * @param upgrade whether the cluster starts at feature level 2 and is later raised to 3.
+ * @param acts the planned actions that are performed.
  */
 public record SimulationSettings(
         long seed,
@@ -50,13 +45,13 @@ public record SimulationSettings(
         ActSelection acts) {
     private static final int WALK_EVERY = 16;
 
-    /** So few calls are open at once where bookings are to last for many runs. */
+    /** Limit of open calls per client in seeds whose bookings should last for many runs. */
     private static final int LASTING = 2;
 
     /**
-     * Faults on, four clients, four workers; in every other eight seeds clients book, in every
-     * other 32 sandboxes are shared, in every other 64 there are transfers, in 128 of 512 versions.
-     * In two of three seeds workers have CPUs, and one in seven begins at feature level 2.
+     * Returns the default settings for a seed: four clients, four workers and, except in the SCARCE
+     * mix, faults. Seed bits enable bookings (8), shared sandboxes (32), transfers (64) and
+     * versions (128 without 256). Two seeds in three model CPUs; one in seven starts at level 2.
      */
     public static SimulationSettings withSeed(final long seed) {
         final Mix mix = Mix.of(seed);
@@ -79,27 +74,25 @@ public record SimulationSettings(
                         });
     }
 
-    /** In every other 2,048 seeds callers that book are steady: bookings then have many runs. */
+    /** Returns whether callers with bookings call continuously, giving bookings many runs. */
     boolean hasSteadyCallers() {
         return bookings && (seed & 2_048) != 0;
     }
 
-    /** In half of the seeds with CPUs and all commands, callers want more CPU than there is. */
+    /** Returns whether callers overload the CPUs, as in half of the FULL seeds with CPUs. */
     public boolean isSaturated() {
         return cpus && mix == Mix.FULL && seed % 3 == 1;
     }
 
-    /** The same with another number of entries. */
     public SimulationSettings withEntries(final int count) {
         return copy().with(copy -> copy.entries = count);
     }
 
-    /** The same, quiet after this time at the latest. */
+    /** Returns a copy in which faults and calls stop after this duration at the latest. */
     public SimulationSettings withActiveNs(final long durationNs) {
         return copy().with(copy -> copy.activeNs = durationNs);
     }
 
-    /** The same with other numbers of processes. */
     public SimulationSettings withProcesses(final int clientCount, final int workerCount) {
         return copy().with(
                         copy -> {
@@ -108,7 +101,6 @@ public record SimulationSettings(
                         });
     }
 
-    /** The same without faults. */
     public SimulationSettings withoutFaults() {
         return copy().with(
                         copy -> {
@@ -117,57 +109,50 @@ public record SimulationSettings(
                         });
     }
 
-    /** The same without snapshots. */
+    /** Returns a copy that takes no snapshots. */
     public SimulationSettings withoutCopies() {
         return copy().with(copy -> copy.copies = false);
     }
 
-    /** The same with another share of forged placements. */
     public SimulationSettings withForgedMacPerMille(final int times) {
         return copy().with(copy -> copy.forgedMacPerMille = times);
     }
 
-    /** The same, with a walk over the whole state after one of this many entries. */
+    /** Returns a copy that checks the whole state after one in {@code entryCount} entries. */
     public SimulationSettings withWalkEvery(final int entryCount) {
         return copy().with(copy -> copy.walkEvery = entryCount);
     }
 
-    /** The same with another number of lines of trace. */
     public SimulationSettings withTraceLines(final int lines) {
         return copy().with(copy -> copy.traceLines = lines);
     }
 
-    /** The same, mainly about something else. */
     public SimulationSettings withMix(final Mix other) {
         return copy().with(copy -> copy.mix = other);
     }
 
-    /** The same, with restores of older snapshots. */
     public SimulationSettings withRestores() {
         return copy().with(copy -> copy.restores = true);
     }
 
-    /** The same, where clients book or do not. */
     public SimulationSettings withBookings(final boolean allowed) {
         return copy().with(copy -> copy.bookings = allowed);
     }
 
-    /** The same, where sandboxes are shared or are not. */
     public SimulationSettings withSharing(final boolean shared) {
         return copy().with(copy -> copy.sharing = shared);
     }
 
-    /** The same, with large payloads and streams or without. */
+    /** Returns a copy with or without large payloads and streamed results. */
     public SimulationSettings withTransfers(final boolean wanted) {
         return copy().with(copy -> copy.transfers = wanted);
     }
 
-    /** The same, with published versions or without. */
     public SimulationSettings withVersions(final boolean wanted) {
         return copy().with(copy -> copy.versions = wanted);
     }
 
-    /** The same, where workers have CPUs or do not, and at the newest feature level throughout. */
+    /** Returns a copy with or without CPUs that always runs at the newest feature level. */
     public SimulationSettings withCpus(final boolean wanted) {
         return copy().with(
                         copy -> {
@@ -176,17 +161,16 @@ public record SimulationSettings(
                         });
     }
 
-    /** The same, beginning at feature level 2. */
+    /** Returns a copy that starts at feature level 2. */
     public SimulationSettings withUpgrade() {
         return copy().with(copy -> copy.upgrade = true);
     }
 
-    /** The same with only these acts. */
     public SimulationSettings withActs(final ActSelection selected) {
         return copy().with(copy -> copy.acts = selected);
     }
 
-    /** The command line that runs this seed as a whole. */
+    /** Returns the command line that runs this seed with all its actions. */
     public String commandLine() {
         return "berth simulate-faults --seeds 1 --seed "
                 + seed
@@ -221,7 +205,7 @@ public record SimulationSettings(
         return copy;
     }
 
-    /** Settings on their way to be others. */
+    /** A mutable copy from which modified settings are built. */
     private static final class Copy {
         private long seed;
         private int entries = 3_000;

@@ -4,12 +4,7 @@ import io.berth.simulation.view.StateView;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * One entry of the log with everything around it.
- *
- * @param entry the calls that make the entry, as they were sent.
- * @param outputs what the heart said, in order.
- */
+/** A Raft log entry as it was sent, its outputs in order, and the state before and after it. */
 public record Step(List<Call> entry, List<Call> outputs, StateView before, StateView after) {
     public Call command() {
         return entry.get(0);
@@ -19,7 +14,7 @@ public record Step(List<Call> entry, List<Call> outputs, StateView before, State
         return command().name().equals(command);
     }
 
-    /** The outputs of this name, in order. */
+    /** Returns the outputs with the given name, in order. */
     public List<Call> said(final String name) {
         final List<Call> named = new ArrayList<>();
         for (final Call output : outputs) {
@@ -30,7 +25,7 @@ public record Step(List<Call> entry, List<Call> outputs, StateView before, State
         return named;
     }
 
-    /** What the operator was told of this command; null if nothing was. */
+    /** Returns the response to the operator's command, or null if there is none. */
     public Call adminResult() {
         for (final Call output : outputs) {
             if (output.name().equals("adminResult")) {
@@ -40,13 +35,13 @@ public record Step(List<Call> entry, List<Call> outputs, StateView before, State
         return null;
     }
 
-    /** True if an operator's command was carried out. */
+    /** Returns whether the entry is an operator command that succeeded. */
     public boolean isDone() {
         final Call result = adminResult();
         return result != null && reasonOf(result).equals("NONE");
     }
 
-    /** Cluster time of the entry. */
+    /** Returns the cluster time of the entry. */
     public long nowNs() {
         return after.clusterTimeNs();
     }

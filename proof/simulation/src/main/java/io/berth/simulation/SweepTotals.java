@@ -5,21 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What many seeds came to; only clean ones are counted, but for {@link #failed}.
+ * The sums of the {@link SimulationResult}s of many seeds. Failed seeds count only in {@link
+ * #failed}.
  *
- * @param clean seeds that held.
- * @param failed seeds that did not.
- * @param entries log entries applied and checked.
- * @param calls calls that callers made, and how they ended.
- * @param begun functions begun.
- * @param loads snapshots taken and loaded.
- * @param loadsAmidWork of those, taken while a sweep was half done.
- * @param loadsAmidReports of those, taken between the chunks of a report.
- * @param terms leadership terms.
- * @param simulatedNs simulated time.
- * @param faults how often each kind happened.
- * @param commands how often each command of operators is in the log.
- * @param load how often the rules of load did something.
+ * @param clean number of seeds that passed.
  */
 public record SweepTotals(
         long clean,
@@ -59,7 +48,6 @@ public record SweepTotals(
                     Map.of(),
                     Map.of());
 
-    /** Seeds that were run. */
     public long seeds() {
         return clean + failed;
     }

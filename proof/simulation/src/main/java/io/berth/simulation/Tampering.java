@@ -3,11 +3,11 @@ package io.berth.simulation;
 import java.util.List;
 
 /**
- * Ways to plant a violation, so that a test can show that the checker finds it. The default tampers
- * with nothing.
+ * Hooks that inject a violation, so that a test can show that the checker finds it. The defaults
+ * change nothing.
  */
 public interface Tampering {
-    /** Nothing is tampered with. */
+    /** Injects nothing and enables the reference model. */
     Tampering NONE =
             new Tampering() {
                 @Override
@@ -16,45 +16,37 @@ public interface Tampering {
                 }
             };
 
-    /** What the heart is given in place of an entry; the checker sees the entry. */
+    /** Returns the entry that the state machine gets. The checker sees the original. */
     default List<Call> entry(final List<Call> entry) {
         return entry;
     }
 
-    /** What the world and the checker are told in place of what the heart said. */
+    /** Returns the outputs that peers and the checker see instead of the real outputs. */
     default List<Call> outputs(final List<Call> outputs) {
         return outputs;
     }
 
-    /** What the second copy is given in place of an entry. */
+    /** Returns the entry that the state machine's copy gets instead of the original. */
     default List<Call> copiedEntry(final List<Call> entry) {
         return entry;
     }
 
-    /**
-     * Whether the invariants of the state itself are asked after every entry, beside the checker
-     * outside.
-     */
+    /** Returns whether the state machine's own invariant check runs, besides the checkers. */
     default boolean asksTheStateItself() {
         return true;
     }
 
-    /**
-     * Whether the naive twin is asked, which may find what is planted before the check that is
-     * meant.
-     */
+    /** Returns whether the reference model runs; it could preempt the check under test. */
     default boolean asksTheTwin() {
         return false;
     }
 
-    /** The lease that a worker is told, in nanoseconds. */
+    /** Returns the lease duration that is sent to a worker. */
     default long leaseNs(final long leaseNs) {
         return leaseNs;
     }
 
-    /**
-     * Whether only what clients and workers recorded is checked, and no checker that sees the log.
-     */
+    /** Returns whether only client and worker histories are checked, and not the Raft log. */
     default boolean asksOnlyTheHistory() {
         return false;
     }

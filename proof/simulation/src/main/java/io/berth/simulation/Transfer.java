@@ -3,14 +3,14 @@ package io.berth.simulation;
 import io.berth.wire.PayloadLimits;
 
 /**
- * What a simulated call carries.
+ * The payload and result sizes of a simulated call.
  *
- * @param payloadLength bytes; at least 16 where the result is not the shortest.
- * @param resultLength bytes, from 16. A function writes one of an odd length in parts.
- * @param isStream whether its caller reads the result as it comes.
+ * @param payloadLength in bytes; at least 16, unless the result has the minimum length.
+ * @param resultLength in bytes, at least 16. A result of odd length is written in parts.
+ * @param isStream whether the caller reads the result as a stream.
  */
 public record Transfer(int payloadLength, int resultLength, boolean isStream) {
-    /** One message each way. */
+    /** Returns a transfer with the smallest result, which is not streamed. */
     public static Transfer small(final int payloadLength) {
         return new Transfer(payloadLength, CallBytes.HEAD, false);
     }

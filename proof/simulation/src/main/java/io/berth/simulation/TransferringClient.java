@@ -4,7 +4,7 @@ import io.berth.client.protocol.ClientOutput;
 import io.berth.client.protocol.Placement;
 import org.agrona.DirectBuffer;
 
-/** A client whose calls are {@link SimulatedCall}s, among workers that all take chunks. */
+/** A client that makes {@link SimulatedCall}s and assumes that all workers accept chunks. */
 public interface TransferringClient extends ClientOutput {
     @Override
     default int versionOf(final Placement placement) {

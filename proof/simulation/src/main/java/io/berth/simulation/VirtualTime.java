@@ -2,10 +2,7 @@ package io.berth.simulation;
 
 import java.util.PriorityQueue;
 
-/**
- * The simulated time and what is to happen in it; things of the same instant happen in the order
- * they were asked for.
- */
+/** The simulated clock and its event queue. Simultaneous events run in scheduling order. */
 public final class VirtualTime {
     /** One millisecond in nanoseconds. */
     public static final long MS = 1_000_000L;
@@ -25,26 +22,21 @@ public final class VirtualTime {
     private long nowNs;
     private long issued;
 
-    /** Time since the start of the simulation, which no process of it can see. */
+    /** Returns the time since the simulation started. Simulated processes use their own clocks. */
     public long nowNs() {
         return nowNs;
     }
 
-    /** Does {@code action} after the delay. */
     public void after(final long delayNs, final Runnable action) {
         at(nowNs + Math.max(0, delayNs), action);
     }
 
-    /** Does {@code action} at this time, or at once if it has passed. */
+    /** Schedules {@code action} for the given time, or for now if that time has passed. */
     public void at(final long timeNs, final Runnable action) {
         events.add(new Event(Math.max(nowNs, timeNs), issued++, action));
     }
 
-    /**
-     * Does the next thing.
-     *
-     * @return false if there is none.
-     */
+    /** Advances to the next event and runs it. Returns false if there is none. */
     public boolean step() {
         final Event event = events.poll();
         if (event == null) {

@@ -30,9 +30,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The codecs of the real processes between the simulated ones: what peers say to the log is encoded
- * by them and decoded by the adapter of the node, what the log says is encoded by the publisher of
- * the leader, with real certificates, and decoded by client and worker.
+ * Connects simulated processes through the production codecs. The node's ingress adapter decodes
+ * what peers encode. The leader's publisher encodes the state machine's outputs, with real
+ * certificates, and clients and workers decode them.
  */
 public final class Wire {
     private static final long KEY_ID = 1;
@@ -54,9 +54,7 @@ public final class Wire {
     private EgressPublisher publisher;
     private long term = -1;
 
-    /**
-     * @param random for the keys of the workers, which are called worker-0, worker-1, …
-     */
+    /** Generates keys from {@code random} for the workers named worker-0, worker-1 and so on. */
     public Wire(final LongSupplier random, final int workers, final Tampering tampering) {
         this.tampering = tampering;
         final List<KeyFile.Entry> entries = new ArrayList<>();
@@ -71,20 +69,20 @@ public final class Wire {
         restart();
     }
 
-    /** All nodes are other processes now: nothing is known of any session. */
+    /** Simulates a restart of all nodes, which forgets the egress state of every session. */
     void restart() {
         publisher = EgressPublisher.over(egress, new PlacementCertifier(keys), events);
         term = -1;
     }
 
-    /** Checks certificates as the worker of this name does. */
+    /** Returns the certificate verifier of the named worker. */
     public PlacementVerifier verifier(final String workerName) {
         return new KeyVerifier(keys, workerName);
     }
 
-    // ---- to the log
+    // ---- ingress
 
-    /** What the node makes of a message. */
+    /** Decodes a message into Raft log commands, as a node does. */
     public List<Call> decode(final long sessionId, final DirectBuffer message, final int length) {
         ingress.onMessage(0, sessionId, 0, message, 0, length);
         final List<Call> entry = decoded.take();
@@ -95,19 +93,15 @@ public final class Wire {
         return entry;
     }
 
-    // ---- from the log
+    // ---- egress
 
-    /**
-     * What the leader makes of something that the state machine said.
-     *
-     * @param number that it must give the message (rule 5).
-     */
+    /** Encodes an output as the leader does, and checks that it gets {@code number} (rule 5). */
     public byte[] encode(
             final long sessionId, final long ofTerm, final long number, final Call message) {
         return encode(sessionId, PeerVersionDecoder.SCHEMA_VERSION, ofTerm, number, message);
     }
 
-    /** The same for a peer that has announced this version of the schemas. */
+    /** Encodes an output for a peer that announced the given schema version. */
     byte[] encode(
             final long sessionId,
             final int version,
@@ -134,7 +128,7 @@ public final class Wire {
     }
 
     private Call asTold(final Call message, final int version) {
-        // A client of release 0.2 does at any higher level what today's client does at level 2.
+        // At any higher level, a 0.2 client behaves as the current client does at level 2.
         final Call told =
                 version == 2 && message.name().equals("clientWelcome")
                         ? message.with("featureLevel", 2)
@@ -144,7 +138,7 @@ public final class Wire {
                 : told;
     }
 
-    /** By session, what the leader makes of something that names no session. */
+    /** Encodes a broadcast output and returns the messages by session ID. */
     Map<Long, byte[]> encodeForAll(final long ofTerm, final Call said) {
         begin(ofTerm);
         said.applyTo(publisher);
@@ -159,7 +153,7 @@ public final class Wire {
         egress.messages.clear();
     }
 
-    /** Every message of the balancer begins with its term and its number. */
+    /** Reads a balancer message's number, which follows the header and the term. */
     private static long numberOf(final byte[] message) {
         return new UnsafeBuffer(message)
                 .getLong(
@@ -167,7 +161,7 @@ public final class Wire {
                         MessageHeaderDecoder.BYTE_ORDER);
     }
 
-    /** Hands a client what the leader has encoded. */
+    /** Delivers an encoded message to a client, and fails if it is malformed. */
     public void deliver(final ClientProtocol protocol, final long nowNs, final byte[] message) {
         final long malformed = protocol.malformed();
         protocol.onBalancerMessage(nowNs, checked(message), 0);
@@ -176,7 +170,7 @@ public final class Wire {
         }
     }
 
-    /** Hands a worker what the leader has encoded. */
+    /** Delivers an encoded message to a worker, and fails if it is malformed. */
     public void deliver(final WorkerProtocol protocol, final long nowNs, final byte[] message) {
         final long malformed = protocol.counts().malformed;
         protocol.onBalancerMessage(nowNs, checked(message), 0);
@@ -197,13 +191,13 @@ public final class Wire {
 
     // ---- between clients and workers
 
-    /** What a client sends to a worker: a placement with its payload. */
+    /** Encodes a client's message to a worker: a placement with its payload. */
     public byte[] run(final Placement placement, final DirectBuffer payload) {
         runs.run(0, placement, payload, 0, payload.capacity());
         return toWorker;
     }
 
-    /** The same for a call that wants a stream, or whose payload follows in chunks. */
+    /** Encodes the first message of a call with a streamed result or a chunked payload. */
     public byte[] openRun(
             final Placement placement,
             final InvokeRequest request,
@@ -213,7 +207,7 @@ public final class Wire {
         return toWorker;
     }
 
-    /** What a client sends when it has the result. */
+    /** Encodes a client's acknowledgement of a result. */
     public byte[] resultAck(final Placement placement) {
         runs.resultAck(0, placement);
         return toWorker;
@@ -224,16 +218,16 @@ public final class Wire {
         return true;
     }
 
-    /** A message that its sender uses again. */
+    /** Copies a message out of a buffer that its sender will reuse. */
     public static byte[] copy(final DirectBuffer message, final int length) {
         final byte[] copy = new byte[length];
         message.getBytes(0, copy);
         return copy;
     }
 
-    /** Takes what the publisher offers. */
+    /** Captures the messages that the publisher offers. */
     private static final class Egress implements EgressSessions {
-        /** By session, the last one. */
+        /** The last message of each session, by session ID. */
         private final Map<Long, byte[]> messages = new TreeMap<>();
 
         @Override
@@ -256,14 +250,14 @@ public final class Wire {
         }
     }
 
-    /** What must not happen to messages of our own. */
+    /** Records encoding and decoding problems, which Berth's own messages must never cause. */
     private static final class Events implements ServiceEvents {
         private String problem;
 
         @Override
         public void onDigestMarked(
                 final long entries, final long rollingDigest, final long structuralDigest) {
-            // of no interest here
+            // Digests are irrelevant to encoding.
         }
 
         @Override

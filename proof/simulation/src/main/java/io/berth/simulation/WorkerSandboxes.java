@@ -17,8 +17,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The sandboxes of one life of a worker. What the protocol asks for is checked here; the world
- * decides when a start, a stop or a run is over.
+ * The sandboxes of one worker process. This class validates the protocol's requests; subclasses
+ * decide when a start, a stop or a run completes.
  */
 public abstract class WorkerSandboxes implements SandboxRuntime {
     /** One sandbox with at most one run in each slot. */
@@ -29,16 +29,16 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
 
         SandboxKind kind;
 
-        /** It can run something. */
+        /** Whether the sandbox has started and is not stopping. */
         public boolean ready;
 
-        /** It has been told to stop, or its start failed. */
+        /** Whether the sandbox was told to stop or failed to start. */
         boolean gone;
 
-        /** What runs in each slot, or null. */
+        /** The run in each slot, or null for a free slot. */
         public final SandboxRun[] slots;
 
-        /** It is shared, and a run in it was told to end. */
+        /** Whether the sandbox is shared and takes no more runs because one was interrupted. */
         private boolean retired;
 
         private Sandbox(
@@ -49,16 +49,15 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
             slots = new SandboxRun[slotCount];
         }
 
-        /** What runs in it. */
         public List<SandboxRun> runs() {
             return Arrays.stream(slots).filter(Objects::nonNull).toList();
         }
     }
 
-    /** Also what is being started or stopped. */
+    /** All sandboxes by ID, including those that are starting or stopping. */
     protected final Map<Long, Sandbox> sandboxes = new TreeMap<>();
 
-    /** The placement and the bytes of payload of what begins, during {@link #onRun}. */
+    /** The placement of the run that is starting. Valid only during {@link #onRun}. */
     RunDecoder beginning;
 
     int beginningLength;
@@ -69,7 +68,6 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
         this.worker = worker;
     }
 
-    /** What runs now. */
     public final List<SandboxRun> runs() {
         final List<SandboxRun> runs = new ArrayList<>();
         for (final Sandbox sandbox : sandboxes.values()) {
@@ -173,15 +171,15 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
         sandboxes.get(sandboxId).slots[sandboxSlot].taken += bytes;
     }
 
-    /** It is to start. */
+    /** Called when the protocol starts a sandbox. */
     protected abstract void onStart(Sandbox sandbox, String functionName, long startUpNs);
 
-    /** It is to stop, and runs nothing. */
+    /** Called when the protocol stops a sandbox, which has no runs at that point. */
     protected abstract void onStop(Sandbox sandbox);
 
-    /** Something begins in it. */
+    /** Called when a run starts in the sandbox. */
     protected abstract void onRun(Sandbox sandbox, SandboxRun run, long timeoutNs);
 
-    /** The run is to end. */
+    /** Called when the protocol interrupts a run. */
     protected abstract void onInterrupt(Sandbox sandbox, SandboxRun run);
 }

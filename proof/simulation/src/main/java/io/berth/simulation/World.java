@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Everything that exists in one simulation. */
+/** Holds all components and processes of one simulation. */
 public final class World {
     public final SimulationSettings settings;
     public final Tampering tampering;
@@ -34,7 +34,7 @@ public final class World {
     RunScript script;
     final List<SimulatedClient> clients = new ArrayList<>();
 
-    /** Every worker process there has been. */
+    /** All worker processes, including those that have been replaced. */
     public final List<SimulatedWorker> workers = new ArrayList<>();
 
     private final List<SimulatedWorker> current = new ArrayList<>();
@@ -74,12 +74,12 @@ public final class World {
         current.addAll(workers);
     }
 
-    /** A generator for one thing, that depends on nothing but the seed and its name. */
+    /** Returns a generator that depends only on the seed and the stream name. */
     public SimulationRandom random(final String stream) {
         return SimulationRandom.of(settings.seed(), stream, 0);
     }
 
-    /** In seeds with CPUs, one client or worker in five is of release 0.2 for its first lives. */
+    /** In seeds with CPUs, one peer in five acts as release 0.2 for its first few starts. */
     int schemaVersion(final SimulatedProcess process) {
         final SimulationRandom release = random(process.name() + " release");
         final boolean isOld =
@@ -90,7 +90,6 @@ public final class World {
         return isOld ? 2 : PeerVersionDecoder.SCHEMA_VERSION;
     }
 
-    /** The tenant that owns a function of the catalog. */
     public static String tenantOf(final String function) {
         return FunctionCatalog.tenantOf(function);
     }
@@ -99,22 +98,21 @@ public final class World {
         return ++callNumber;
     }
 
-    /** The worker process behind a payload endpoint. */
     public SimulatedWorker workerAt(final String endpoint) {
         return workers.get(SimulatedWorker.numberOf(endpoint));
     }
 
-    /** The newest process of a worker. */
+    /** Returns the newest process of the given worker. */
     SimulatedWorker currentWorker(final int number) {
         return current.get(number);
     }
 
-    /** The newest process of every worker. */
+    /** Returns the newest process of every worker. */
     List<SimulatedWorker> currentWorkers() {
         return List.copyOf(current);
     }
 
-    /** Another process in the place of one that does not come back when it ends. */
+    /** Creates a successor with the same registered name. The old process will not restart. */
     SimulatedWorker follow(final SimulatedWorker worker) {
         final int place = worker.place();
         final SimulatedWorker successor =
@@ -130,7 +128,7 @@ public final class World {
         return successor;
     }
 
-    /** A number by which a worker can answer this life of a client. */
+    /** Returns the address at which workers reply to a client until that client crashes. */
     long replyTo(final SimulatedClient client, final long life) {
         final Caller caller = new Caller(client, life);
         final Long known = callerNumbers.get(caller);
@@ -144,8 +142,8 @@ public final class World {
     }
 
     /**
-     * @param replyTo negated: by the connection for chunks.
-     * @return false if it is certain that nothing left.
+     * Sends a reply to a client, on the chunk connection if {@code replyTo} is negative. Returns
+     * false if the reply was certainly not sent.
      */
     boolean reply(final SimulatedWorker from, final long replyTo, final byte[] message) {
         final Caller caller = callers.get(Math.abs(replyTo));

@@ -10,11 +10,11 @@ import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.simulation.SimulationRandom;
 import java.util.List;
 
-/** Rates, reservations, provisioned sandboxes, labels and policies that bite on small workers. */
+/** A workload whose rates, reservations, provisioning, labels and policies strain small workers. */
 class FullWorkload extends Workload {
     private static final List<String> WORN = List.of("gpu", "a=1", "gpu,a=1", "a=1,gpu,ssd");
 
-    /** The last one is carried by nobody. */
+    /** The label sets that functions require. No worker has the last set. */
     private static final List<String> WANTED = List.of("gpu", "a=1", "gpu,a=1", "ssd", "no=one");
 
     private static final int[] STANDING_MS = {50, 500, 5_000};

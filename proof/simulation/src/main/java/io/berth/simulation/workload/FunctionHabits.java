@@ -11,7 +11,9 @@ import java.util.Map;
 /** How the calls of each function divide their time between computing and waiting. */
 public final class FunctionHabits {
     /**
-     * @param computing the thousandths of a call that need a CPU.
+     * A function's CPU profile.
+     *
+     * @param computing the share of a call, per mille, that needs a CPU.
      * @param runNs the usual duration of a call on a free core; 0 if the {@link RunScript} decides.
      */
     public record Habit(int computing, long runNs) {}
@@ -27,7 +29,7 @@ public final class FunctionHabits {
         world.functions.names().forEach(name -> change(name, random));
     }
 
-    /** All versions of a function behave alike. */
+    /** Returns the function's CPU profile, which all its versions share. */
     public Habit of(final String function) {
         return habits.get(function.split(":")[0]);
     }

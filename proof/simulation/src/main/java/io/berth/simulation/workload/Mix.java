@@ -6,18 +6,18 @@ import io.berth.simulation.RunScript;
 import io.berth.simulation.ShortRuns;
 import io.berth.simulation.SimulationRandom;
 
-/** What a simulation is mainly about. */
+/** The type of workload that a simulation runs. */
 public enum Mix {
-    /** Calls, faults and limits; nothing that operators do to workers. */
+    /** Calls, faults and limits, without operator commands that affect workers. */
     PLAIN,
-    /** Everything that operators can do, on small workers. */
+    /** All operator commands, on small workers. */
     FULL,
-    /** Workers with far more sandboxes than one entry looks at. */
+    /** Workers with far more sandboxes than the state machine processes in one entry. */
     CROWDED,
-    /** Tenants that want more room than there is, without faults. */
+    /** Tenants that compete for too little capacity, without faults. */
     SCARCE;
 
-    /** Most seeds are FULL. */
+    /** Returns the mix for a seed. Most seeds use FULL. */
     public static Mix of(final long seed) {
         return switch ((int) Long.remainderUnsigned(seed, 8)) {
             case 3 -> CROWDED;

@@ -10,7 +10,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.FunctionCatalog;
 import io.berth.simulation.SimulationRandom;
 
-/** Short calls, with limits and queues so generous that CPUs are short before they are. */
+/** Short calls with generous limits and queues, so that CPU is the bottleneck. */
 public final class SaturatedWorkload extends FullWorkload {
     public SaturatedWorkload(final SimulationRandom random) {
         super(random);

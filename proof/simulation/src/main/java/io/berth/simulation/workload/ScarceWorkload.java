@@ -10,7 +10,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.FunctionCatalog;
 import io.berth.simulation.SimulationRandom;
 
-/** Nothing but room is short, and every tenant wants more of it than there is. */
+/** A workload in which worker memory is the only bottleneck, and every tenant wants more. */
 final class ScarceWorkload extends Workload {
     private final int quantumMb;
     private final int[] weights = new int[FunctionCatalog.TENANTS];
@@ -45,7 +45,7 @@ final class ScarceWorkload extends Workload {
                         });
     }
 
-    /** Tenants in turn; each keeps its weight. */
+    /** Returns the limits of the tenants in rotation; each tenant keeps its weight. */
     @Override
     public TenantLimits tenant() {
         return new TenantLimits(1_000, weights[next++ % weights.length], 100_000);
@@ -66,7 +66,7 @@ final class ScarceWorkload extends Workload {
                 1_000);
     }
 
-    /** Shares are not promised where start slots are short. */
+    /** Keeps sandboxes synthetic, since fairness is not guaranteed when start slots run short. */
     @Override
     public FunctionSettings withAnyKind(final FunctionSettings settings) {
         return settings;

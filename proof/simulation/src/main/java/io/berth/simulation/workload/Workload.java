@@ -9,12 +9,12 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.FunctionCatalog;
 import io.berth.simulation.SimulationRandom;
 
-/** Sizes, settings and limits, at random; this one without anything that needs a policy. */
+/** Generates random sizes, settings and limits. This base class uses no policy features. */
 public class Workload {
-    /** What a worker says of itself. */
+    /** The capacity and labels that a worker announces. */
     public record Shape(int memoryMb, int maxSandboxes, String labels) {}
 
-    /** What an operator gives a tenant. */
+    /** The limits that an operator sets for a tenant. */
     public record TenantLimits(int concurrency, int weight, int maxQueued) {}
 
     protected SimulationRandom random;
@@ -23,13 +23,13 @@ public class Workload {
         this.random = random;
     }
 
-    /** The same workload, which from now on draws from this. */
+    /** Switches this workload to another random generator and returns it. */
     public final Workload drawingFrom(final SimulationRandom other) {
         random = other;
         return this;
     }
 
-    /** Whether operators touch workers and the policy. */
+    /** Returns whether operators drain workers and change the policy. */
     public boolean isTouched() {
         return false;
     }
@@ -57,7 +57,7 @@ public class Workload {
                 });
     }
 
-    /** A policy under which the limits of this workload are accepted. */
+    /** Returns a policy under which the limits of this workload are accepted. */
     public PolicySettings policy() {
         return PolicySettings.defaults((int) random.between(1, 4))
                 .with(draft -> draft.unreservedFloor = 0);
@@ -67,7 +67,7 @@ public class Workload {
         return new TenantLimits((int) random.between(0, 8), 1, 100_000);
     }
 
-    /** Settings at random, with limits that are often reached. */
+    /** Returns random function settings with limits that are often reached. */
     public FunctionSettings function(final String name) {
         return new FunctionSettings(
                 FunctionCatalog.tenantOf(name),
@@ -84,7 +84,7 @@ public class Workload {
                 random.perMille(100) ? 0 : (int) random.between(1, 15));
     }
 
-    /** The same with what this round adds. */
+    /** Returns a copy with the given provisioned concurrency, scale-up size and labels. */
     public static FunctionSettings with(
             final FunctionSettings f,
             final int provisioned,
@@ -106,7 +106,7 @@ public class Workload {
                 labels);
     }
 
-    /** Most functions get a kind of sandbox whose start needs a CPU. */
+    /** Gives most functions a sandbox kind whose start needs CPU. */
     public FunctionSettings withAnyKind(final FunctionSettings f) {
         return random.perMille(200)
                 ? f
@@ -130,7 +130,7 @@ public class Workload {
                 f.labels());
     }
 
-    /** What one life of this worker has. */
+    /** Returns a random capacity for a worker process that is starting. */
     public Shape worker(final int number) {
         return new Shape((int) random.between(400, 1_600), (int) random.between(2, 8), "");
     }
