@@ -28,9 +28,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Stands before the state machine: keeps the keys of the log and of its snapshots, and lets a
- * message pass only where its session may say it. What passes depends on the log alone. One thread,
- * the service's.
+ * Passes a message to the state machine only if its session is authorised to send it, and keeps the
+ * list of keys. Decisions depend only on the Raft log. Runs on the service's thread.
  */
 final class AccessControl {
     private final AccessView view;
@@ -60,7 +59,7 @@ final class AccessControl {
         publisher.onEveryNode(audit::onResponse);
     }
 
-    /** A session that the log opens. That of a node enrols its key. */
+    /** Registers a new session. If the peer is a node, its key is added to the list of keys. */
     void onSessionOpen(final long sessionId, final byte[] principal) {
         final Principal login = Principal.decode(principal);
         if (login != null && login.nodeId() != Principal.NO_NODE && knowsKeys()) {
@@ -70,7 +69,7 @@ final class AccessControl {
         take(sessionId, principal);
     }
 
-    /** A session that is open, once the keys of its snapshot are loaded. */
+    /** Computes an open session's rights. At start-up, load the snapshot's keys first. */
     void take(final long sessionId, final byte[] principal) {
         final SessionRights rights = SessionRights.of(principal, view.list());
         sessions.put(sessionId, rights);
@@ -89,17 +88,15 @@ final class AccessControl {
         audit.onSessionClose(sessionId);
     }
 
-    /** Of any session: one that is not open has no key. */
+    /** Returns a session's rights. An unknown session is treated as having no key. */
     SessionRights rightsOf(final long sessionId) {
         final SessionRights rights = sessions.get(sessionId);
         return rights == null ? SessionRights.of(new byte[0], view.list()) : rights;
     }
 
     /**
-     * Called with each message of a session.
-     *
-     * @return whether it passes. Else it was refused or about keys, and the state machine has had
-     *     its entry.
+     * Returns whether the caller should apply the message. If not, the message was denied or
+     * handled here, and the state machine has already counted its log entry.
      */
     boolean passes(
             final long timestampNs,
@@ -117,7 +114,7 @@ final class AccessControl {
             audit.onAttempt(timestampNs, sessionId, rights, buffer, offset, length);
         }
         if (rights.isShut()) {
-            // It came in as its key ended, or the leader changed before it was closed.
+            // The session opened as its key was revoked, or the leader changed before closing it.
             publisher.closeSession(sessionId);
         } else if (is(OnBehalfOfDecoder.TEMPLATE_ID, length) && keepsAudit()) {
             if (sessions.containsKey(sessionId)) {
@@ -147,7 +144,7 @@ final class AccessControl {
         return false;
     }
 
-    /** Released nodes would let everything pass, and could not load the snapshots. */
+    /** Returns false at the first feature level, at which nodes may not support keys. */
     private boolean knowsKeys() {
         return heart.featureLevel() > FeatureLevel.FIRST;
     }
@@ -161,7 +158,7 @@ final class AccessControl {
                 && structure.check(header.buffer(), header.offset(), length) == StructureCheck.OK;
     }
 
-    /** Messages since the node's start that the role or tenants of their key did not allow. */
+    /** Returns how many messages were denied by a key's role or tenants since the node started. */
     long notAllowed() {
         return notAllowed;
     }
@@ -175,7 +172,7 @@ final class AccessControl {
         }
     }
 
-    /** Whether the session may know of the calls of this tenant. */
+    /** Returns whether the session may see this tenant's calls. */
     boolean sees(final long sessionId, final String tenant) {
         final SessionRights rights = rightsOf(sessionId);
         return rights.mayDoEverything()
@@ -220,7 +217,7 @@ final class AccessControl {
         }
     }
 
-    /** Only a node knows the members. The key is forgotten, so that its host may join again. */
+    /** Returns whether a node is deleting a removed member's key, so that its host can rejoin. */
     private boolean removesNode(final long sessionId, final KeyOrder order) {
         final Grant sender = rightsOf(sessionId).grant();
         return heart.featureLevel() >= AccessView.NODE_REMOVAL_LEVEL
@@ -242,9 +239,8 @@ final class AccessControl {
     }
 
     /**
-     * Closes the sessions whose rights change.
-     *
-     * @return those of them, in order, whose holder can't come back with the rights that it had.
+     * Activates a key list and closes the sessions whose rights change. Returns, sorted, the closed
+     * sessions whose peers cannot reconnect with their previous rights.
      */
     private List<Long> putInForce(final AccessList list) {
         view.list(list);
@@ -264,9 +260,7 @@ final class AccessControl {
         return expelled;
     }
 
-    /**
-     * Puts the keys and the audit log, if there are any, before the records of the state machine.
-     */
+    /** Writes the keys and the audit log to a snapshot, before the state machine's records. */
     void save(final SnapshotSink sink) {
         if (!view.list().grants().isEmpty()) {
             KeyPages.of(view.list())
@@ -275,9 +269,7 @@ final class AccessControl {
         audit.save(sink);
     }
 
-    /**
-     * @return whether the record of a snapshot is one of its own.
-     */
+    /** Loads a snapshot record of keys or of the audit log. Returns false for other records. */
     boolean load(final DirectBuffer buffer, final int offset, final int length) {
         header.wrap(buffer, offset);
         if (length < MessageHeaderDecoder.ENCODED_LENGTH

@@ -6,12 +6,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/**
- * What the service tells the other threads of its node about keys and sessions. Safe from any
- * thread.
- */
+/** Shares the service's keys and sessions with the node's other threads. Thread-safe. */
 public final class AccessView {
-    /** The feature level from which nodes take the keys of removed nodes off the list. */
+    /** The first feature level at which the keys of removed nodes are deleted from the list. */
     public static final int NODE_REMOVAL_LEVEL = 3;
 
     private final Supplier<Identity> identity;
@@ -21,29 +18,25 @@ public final class AccessView {
     private volatile boolean isInitialised;
     private volatile boolean hasAgreed;
 
-    /**
-     * @param identity of this node; asked for only where a worker has a pair. Must not throw.
-     */
+    /** The node's identity is fetched only if a worker has a key pair, and must not throw. */
     public AccessView(final Supplier<Identity> identity) {
         this.identity = identity;
     }
 
-    /** As far as the log has been applied. */
+    /** Returns the list of keys as of the last applied log entry. */
     public AccessList list() {
         return list;
     }
 
-    /** The service does so when the log says it. */
     public void list(final AccessList inForce) {
         list = inForce;
     }
 
-    /** Returns who changed what, as far as the log has been applied. */
     public AuditLog audit() {
         return audit;
     }
 
-    /** Whether the cell has its settings. */
+    /** Returns whether the cluster's initial settings have been applied. */
     public boolean isInitialised() {
         return isInitialised;
     }
@@ -54,7 +47,7 @@ public final class AccessView {
         }
     }
 
-    /** Whether the cell has a use for the key of this node. */
+    /** Returns whether this node's key is needed, for logins or for key agreement with workers. */
     public boolean wantsNodeKey() {
         return hasAgreed || list.isRequired();
     }
@@ -64,7 +57,7 @@ public final class AccessView {
         return identity.get();
     }
 
-    /** Null where the session has no key, or is not open. */
+    /** Returns the hash of a session's ticket, or null if the session is closed or has no key. */
     public byte[] ticketHash(final long sessionId) {
         return ticketHashes.get(sessionId);
     }

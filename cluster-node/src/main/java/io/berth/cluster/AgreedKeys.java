@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The keys that this node has agreed on with workers that logged in (rule 39). They differ from
- * node to node and are no part of the state. One thread, the service's.
+ * The keys that this node derived by key agreement with logged-in workers (rule 39). They differ
+ * between nodes and are not replicated. Runs on the service's thread.
  */
 final class AgreedKeys {
     private static final int MAX_NODES = 12;
@@ -25,7 +25,7 @@ final class AgreedKeys {
     private final EgressPublisher publisher;
     private final Long2ObjectHashMap<KeyFile.Entry> bySession = new Long2ObjectHashMap<>();
 
-    /** For a placement that is told again while its worker has no session. */
+    /** Each worker's latest key, for resending a placement while the worker has no session. */
     private final Map<String, KeyFile.Entry> lastByName = new HashMap<>();
 
     AgreedKeys(final AccessView view, final StateMachine heart, final EgressPublisher publisher) {
@@ -40,7 +40,7 @@ final class AgreedKeys {
             bySession.put(sessionId, key);
             lastByName.put(worker.name(), key);
         } catch (final IllegalArgumentException ignored) {
-            // A key of no pair: the worker is told that the nodes have no key for it.
+            // The public key is invalid. The worker will learn that the nodes have no key for it.
         }
     }
 
@@ -56,8 +56,8 @@ final class AgreedKeys {
     }
 
     /**
-     * By the worker's session: while a key is rotated, two processes may have one name. Null: it
-     * has not logged in.
+     * Returns the worker's key, or null if it has not logged in. The lookup prefers the session,
+     * because two processes may share a name during a key rotation.
      */
     KeyFile.Entry of(final long workerId, final String workerName) {
         if (lastByName.isEmpty()) {
@@ -67,12 +67,12 @@ final class AgreedKeys {
         return sessionId < 0 ? lastByName.get(workerName) : bySession.get(sessionId);
     }
 
-    /** Before there is a new leader, workers know its key. */
+    /** Sends the nodes' keys to all workers, so that they know a future leader's key in advance. */
     void tellAll() {
         bySession.keySet().forEach(this::tell);
     }
 
-    /** Tells a worker the public keys of the nodes; this one may not have enrolled yet. */
+    /** Sends a worker the nodes' public keys, including this node's even if not yet enrolled. */
     void tell(final long sessionId) {
         if (!has(sessionId)) {
             return;

@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The most recent changes, by tenant. When the log is full, the tenant with the most entries loses
- * its oldest, so no tenant can push out the history of another that has fewer. The content depends
- * on the cluster's log alone. The service's thread writes, and any thread may read.
+ * The most recent changes, by tenant. When full, it drops the oldest entry of the tenant with the
+ * most entries. The content depends only on the Raft log. The service's thread writes, and any
+ * thread may read.
  */
 public final class AuditLog {
     /** The first feature level at which changes are recorded and snapshots hold them. */
     public static final int LEVEL = 3;
 
-    /** The most entries that are kept, over all tenants. */
+    /** The maximum number of entries, across all tenants. */
     public static final int CAPACITY = 10_000;
 
     private static final Comparator<Deque<Kept>> FIRST_TO_LOSE =
@@ -31,7 +31,9 @@ public final class AuditLog {
     private long newest;
 
     /**
-     * @param fingerprint of the message and its sender, by which a retry is recognised.
+     * An entry with its bookkeeping.
+     *
+     * @param fingerprint a hash of the message and its sender, which identifies retries.
      * @param followsGap whether older entries of the tenant were dropped.
      */
     record Kept(AuditEntry entry, long fingerprint, boolean followsGap) {}
@@ -86,7 +88,7 @@ public final class AuditLog {
         }
     }
 
-    /** Takes an entry of a snapshot. Those of one tenant come in their order. */
+    /** Appends an entry without checking for a retry. A tenant's entries must arrive in order. */
     synchronized void keep(final Kept kept) {
         byTenant.computeIfAbsent(kept.entry().tenant(), tenant -> new ArrayDeque<>(1)).add(kept);
         newest = Math.max(newest, kept.entry().number());

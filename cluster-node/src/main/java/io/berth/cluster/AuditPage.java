@@ -10,9 +10,8 @@ import java.util.List;
  * @param hasDropped whether entries that might have matched were dropped to make room.
  */
 public record AuditPage(List<AuditEntry> entries, boolean hasMore, boolean hasDropped) {
-    /** Where the leader's control service answers with a page. */
+    /** The path at which the leader's control service serves audit pages. */
     public static final String PATH = "/audit";
 
-    /** The most entries on one page. */
     public static final int MAX_ENTRIES = 1_000;
 }

@@ -19,8 +19,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Adds a change to the {@link AuditLog} when its response says that it was made. Every node
- * computes that response, although only the leader sends it. Runs on the service's thread.
+ * Adds a change to the {@link AuditLog} when its response reports success. Every node computes that
+ * response, although only the leader sends it. Runs on the service's thread.
  */
 final class AuditRecorder implements AuditRecords.Reader {
     private static final int LONGEST_ACCESS_KEY = 128;
@@ -29,7 +29,7 @@ final class AuditRecorder implements AuditRecords.Reader {
     private final Map<Long, Actor> actors = new TreeMap<>();
     private Attempt attempt;
 
-    /** The access key behind the change with this correlation id. */
+    /** The access key on whose behalf the change with this correlation id is made. */
     private record Actor(long correlationId, String accessKey) {}
 
     /** The change in the log entry that is being applied. */
@@ -59,7 +59,7 @@ final class AuditRecorder implements AuditRecords.Reader {
         }
     }
 
-    /** Forgets a change that got no response, so that a later one cannot be taken for it. */
+    /** Forgets the pending change, so that a later response is not attributed to it. */
     void onNextMessage() {
         attempt = null;
     }
@@ -77,11 +77,7 @@ final class AuditRecorder implements AuditRecords.Reader {
         }
     }
 
-    /**
-     * Records the change that was noted last.
-     *
-     * @param version the version that the response names, or 0.
-     */
+    /** Records the pending change. The version comes from the response and is 0 if it has none. */
     void onMade(final int version) {
         if (attempt == null) {
             return;
@@ -123,7 +119,7 @@ final class AuditRecorder implements AuditRecords.Reader {
         actors.remove(sessionId);
     }
 
-    /** A snapshot may fall between an OnBehalfOf and its change, so it holds the actors too. */
+    /** Saves the audit log and the actors: a snapshot may separate OnBehalfOf from its change. */
     void save(final SnapshotSink sink) {
         log.save(sink);
         actors.forEach(

@@ -10,8 +10,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The audit log's records in a snapshot. A record is an SBE header with a schema id of its own,
- * followed by numbers of 64 bits and then by texts with a length of 32 bits.
+ * Encodes the audit log in snapshots. A record is an SBE header with a dedicated schema id, then
+ * 64-bit numbers, then strings with a 32-bit length prefix.
  */
 final class AuditRecords {
     private static final int SCHEMA_ID = 0xA0D1;
@@ -22,7 +22,7 @@ final class AuditRecords {
     private final DirectBuffer buffer;
     private int position;
 
-    /** Takes what a snapshot holds. */
+    /** Receives the audit records of a snapshot. */
     interface Reader {
         void onEntry(AuditLog.Kept kept);
 

@@ -11,12 +11,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * While its disk is low the leader tells whoever sends an Invoke, or a Hello, to hold new ones
- * back. To refuse them would take as much of the log as to run them. No part of the state: what an
- * entry decides is the same on every node, whatever its disk. One thread, the service's.
+ * While the leader's disk is nearly full, asks clients that send Invoke or Hello to pause new
+ * calls. Rejecting the calls would use as much Raft log as running them. This does not affect the
+ * replicated state. Runs on the service's thread.
  */
 final class CallHolder {
-    /** After this each client tries one call. */
+    /** How long a paused client waits before it tries one call. */
     static final long RETRY_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final NodeStorage disk;
@@ -38,7 +38,6 @@ final class CallHolder {
         term = newTerm;
     }
 
-    /** Called with each message of a session, before it is applied. */
     void onMessage(
             final long sessionId, final DirectBuffer message, final int offset, final int length) {
         if (disk.level() == NodeStorage.Level.LOW
@@ -51,7 +50,7 @@ final class CallHolder {
                     .retryAfterNs(RETRY_AFTER_NS)
                     .freeBytes(disk.freeBytes())
                     .reason(RejectReason.DISK_LOW);
-            // One that does not go is followed by the next: the client goes on calling.
+            // A failed offer is ignored, because the client's next call triggers another.
             sessions.offer(sessionId, buffer, 0, buffer.capacity());
         }
     }

@@ -32,8 +32,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
- * Describes a change that was made, for the audit log. It shows only the fields that are listed
- * here, so no secret gets in. The texts go into snapshots, so all nodes must produce the same.
+ * Describes an applied change for the audit log. Only the fields listed here appear, which keeps
+ * secrets out. The texts go into snapshots, so they must be identical on all nodes.
  */
 final class ChangeDescription {
     private static final long NONE_RESERVED = 0xFFFF_FFFFL;
@@ -49,10 +49,7 @@ final class ChangeDescription {
         header.wrap(new UnsafeBuffer(message), 0);
     }
 
-    /**
-     * @param message one that was accepted, and so is well formed.
-     * @param version the version that the response names, or 0.
-     */
+    /** Describes an accepted message. The version comes from the response, or is 0. */
     static ChangeDescription of(final byte[] message, final int version) {
         final ChangeDescription change = new ChangeDescription(message);
         if (!change.ofTenant(version) && !change.ofFleet()) {
@@ -134,7 +131,7 @@ final class ChangeDescription {
         return true;
     }
 
-    /** The null value leaves a quota unchanged. It is also what an older message reads as. */
+    /** Adds a quota unless it is SBE's null value, which means unchanged or an older message. */
     private void addQuota(final String name, final long mb) {
         if (mb != SetTenantDecoder.memoryQuotaMbNullValue()) {
             add(name, mb);
@@ -254,7 +251,7 @@ final class ChangeDescription {
         addMs("suspectMs", set.suspectNs());
     }
 
-    /** The code of a process is the digest of a manifest, of which a prefix shows a change. */
+    /** Adds the code. A process function's code is a manifest digest, shortened to a prefix. */
     private void code(final SandboxKind kind, final String code, final String labels) {
         add("kind", kind);
         add(

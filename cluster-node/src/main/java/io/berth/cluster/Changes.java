@@ -23,7 +23,7 @@ import io.berth.schemas.protocol.SetTenantDecoder;
 import io.berth.schemas.protocol.UndrainWorkerDecoder;
 import org.agrona.DirectBuffer;
 
-/** Tells the rare messages with a lasting effect from those of calls, workers and queries. */
+/** Distinguishes configuration changes from call traffic, worker traffic and queries. */
 public final class Changes {
     private Changes() {}
 

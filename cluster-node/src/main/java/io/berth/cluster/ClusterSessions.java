@@ -5,10 +5,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import org.agrona.DirectBuffer;
 
-/**
- * The sessions of the cluster as the publisher sees them: never waits, never throws for a session
- * that is gone.
- */
+/** Adapts Aeron's sessions for the publisher. Never blocks, and tolerates closed sessions. */
 final class ClusterSessions implements EgressSessions {
     private static final int ADMIN_ACTION_TRIES = 3;
 

@@ -5,8 +5,8 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Arms the one cluster timer (rule 8). Every node asks its own consensus module; only the leader's
- * fires into the log.
+ * Schedules the single cluster timer (rule 8). Every node schedules it with its own consensus
+ * module, but only the leader's timer produces a log entry.
  */
 final class ClusterTimers {
     static final long GIVE_UP_NS = 5_000_000_000L;
@@ -14,18 +14,15 @@ final class ClusterTimers {
     private final Cluster cluster;
     private final NanoClock clock;
 
-    /**
-     * @param clock bounds the wait only; nothing of it reaches the state.
-     */
+    /** The clock only limits the wait and does not affect the replicated state. */
     ClusterTimers(final Cluster cluster, final NanoClock clock) {
         this.cluster = cluster;
         this.clock = clock;
     }
 
     /**
-     * Waits out back pressure of the consensus module, which is in this very process: one that
-     * takes nothing for {@link #GIVE_UP_NS} is as good as dead, and a state machine without its
-     * timer must not go on.
+     * Schedules the timer, retrying on back pressure. Stops the node after {@link #GIVE_UP_NS},
+     * because the state machine must not continue without its timer.
      */
     void schedule(final long timerId, final long deadline) {
         if (cluster.scheduleTimer(timerId, deadline)) {

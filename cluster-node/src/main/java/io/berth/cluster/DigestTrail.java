@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The digests that this node's state had at some recent log positions. All nodes note the first
- * entry of each second of cluster time, so any two have positions in common. It belongs to the
- * thread of the service, and allocates nothing until it is read.
+ * This node's state digests at recent log positions. Every node records the first entry of each
+ * second of cluster time, so any two nodes have positions in common. Runs on the service's thread
+ * and allocates only when read.
  */
 final class DigestTrail {
     private static final int SECOND_SHIFT = 30;
@@ -39,8 +39,8 @@ final class DigestTrail {
     }
 
     /**
-     * Returns a sink that passes the records of a snapshot on. It keeps the structural digest that
-     * the last record holds anyway, so the state is not walked a second time.
+     * Wraps a snapshot sink to capture the structural digest from the snapshot's last record, which
+     * saves a second pass over the state.
      */
     SnapshotSink watching(final SnapshotSink sink, final long position) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -58,7 +58,7 @@ final class DigestTrail {
         };
     }
 
-    /** Returns the digests by a name that has their kind and position. */
+    /** Returns the digests, keyed by kind and log position, such as {@code rolling-4096}. */
     Map<String, Long> copy() {
         final Map<String, Long> copy = new HashMap<>();
         for (int i = 0; i < KEPT; i++) {

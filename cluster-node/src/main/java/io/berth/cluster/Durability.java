@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * How far the log must be synced, and how far a majority has synced it. The service raises the
- * first and never waits; threads of the node do the syncing. It is safe for use by several threads.
+ * Tracks how far the Raft log must be synced to disk and how far a majority has synced it. The
+ * service raises the target without waiting, and other threads do the syncing. Thread-safe.
  */
 public final class Durability {
     private volatile long lastChange;
@@ -13,13 +13,13 @@ public final class Durability {
     private volatile long onMajority;
     private volatile Runnable wakeService = () -> {};
 
-    /** The entry that ends at this position is a change, so this node is to sync it. */
+    /** Asks this node to sync the configuration change that ends at this log position. */
     public synchronized void onChange(final long position) {
         lastChange = position;
         notifyAll();
     }
 
-    /** This node leads, and holds a response until a majority has synced the last change. */
+    /** Asks for a majority to sync the last change, and returns its position without blocking. */
     public synchronized long awaitLastChange() {
         awaited = lastChange;
         notifyAll();
@@ -49,15 +49,11 @@ public final class Durability {
         }
     }
 
-    /** Sets what wakes the thread of the service. */
     public void wakeServiceBy(final Runnable waker) {
         wakeService = waker;
     }
 
-    /**
-     * Waits at most this long for a condition, which is tested after each change and each {@link
-     * #signal}.
-     */
+    /** Waits up to the limit for a condition, retesting on each change and {@link #signal}. */
     public synchronized boolean await(final BooleanSupplier condition, final long limitMs) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         try {
@@ -70,7 +66,7 @@ public final class Durability {
         return condition.getAsBoolean();
     }
 
-    /** Has all waiting threads test their conditions again. */
+    /** Makes all waiting threads retest their conditions. */
     public synchronized void signal() {
         notifyAll();
     }

@@ -30,13 +30,13 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Turns what the state machine says into egress: gives each message its leadership term, its number
- * in session and term, and a placement its certificate, and hands it to the {@link Outbox}. On a
- * follower nothing is encoded. Nothing here is seen by the state machine (rules 5, 30, 31, 36).
- * Single threaded.
+ * Encodes the state machine's output and passes it to the {@link Outbox}. Each message gets the
+ * leadership term and a sequence number per session and term; a placement also gets its
+ * certificate. Followers encode nothing. None of this affects the state machine (rules 5, 30, 31,
+ * 36). Single-threaded.
  */
 public final class EgressPublisher implements PlacementOutput {
-    /** Every message begins with these two, 8 bytes each. */
+    /** Every message body starts with the term and the sequence number, 8 bytes each. */
     private static final int TERM_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private static final int NUMBER_OFFSET = TERM_OFFSET + Long.BYTES;
@@ -52,13 +52,10 @@ public final class EgressPublisher implements PlacementOutput {
     private final PlacedEncoder certificate = new PlacedEncoder();
     private final Downgrade downgrade = new Downgrade(StructureCheck.protocol());
 
-    /** By session, the functions whose aliases it has resolved in this term. */
+    /** For each session, the functions whose aliases the session has resolved in this term. */
     private final Long2ObjectHashMap<LongHashSet> aliasUsers = new Long2ObjectHashMap<>();
 
-    /**
-     * Grows beyond a message's bound only where a message would be refused for its length
-     * afterwards.
-     */
+    /** The encoding buffer. It grows only for messages that are then dropped as too long. */
     private final ExpandableArrayBuffer buffer =
             new ExpandableArrayBuffer(2 * Outbox.MAX_MESSAGE_LENGTH);
 
@@ -80,10 +77,7 @@ public final class EgressPublisher implements PlacementOutput {
         this.effects = effects;
     }
 
-    /**
-     * A publisher without a cluster: what it makes goes to {@code sessions} at once. Timers and
-     * sessions to close are not handed on.
-     */
+    /** Creates a publisher that needs no cluster and ignores timer and session-close requests. */
     public static EgressPublisher over(
             final EgressSessions sessions,
             final PlacementCertifier certifier,
@@ -91,11 +85,7 @@ public final class EgressPublisher implements PlacementOutput {
         return over(sessions, certifier, events, new EntryEffects());
     }
 
-    /**
-     * The same, where timers and sessions to close are handed on.
-     *
-     * @param effects what the last entry asked of whatever keeps the log.
-     */
+    /** Creates a publisher that needs no cluster. Timer and close requests go to effects. */
     public static EgressPublisher over(
             final EgressSessions sessions,
             final PlacementCertifier certifier,
@@ -107,7 +97,7 @@ public final class EgressPublisher implements PlacementOutput {
 
     // ---- terms and sessions
 
-    /** A new term: numbers start at 1 again and what waited from the term before is dropped. */
+    /** Restarts the sequence numbers at 1 and drops the previous term's queued messages. */
     public void onNewTerm(final long newTerm) {
         term = newTerm;
         egressNumbers.clear();
@@ -116,13 +106,12 @@ public final class EgressPublisher implements PlacementOutput {
         outbox.clear();
     }
 
-    /** This node leads no longer: what waits will never be sent. */
+    /** Drops all queued messages, because only the leader sends. */
     public void onLeadershipLost() {
         held.clear();
         outbox.clear();
     }
 
-    /** The cluster has closed a session. */
     public void onSessionClosed(final long sessionId) {
         egressNumbers.remove(sessionId);
         aliasUsers.remove(sessionId);
@@ -130,7 +119,7 @@ public final class EgressPublisher implements PlacementOutput {
         outbox.onSessionClosed(sessionId);
     }
 
-    /** The peer of a session reads messages up to this version of the schema; else 1. */
+    /** Records the newest schema version that the session's peer can read. The default is 1. */
     public void onPeerVersion(final long sessionId, final int version) {
         if (version > peerVersions.missingValue()) {
             peerVersions.put(sessionId, version);
@@ -143,14 +132,14 @@ public final class EgressPublisher implements PlacementOutput {
         return peerVersions.get(sessionId) >= version;
     }
 
-    /** Offers what waited; to be called at every entry. */
+    /** Retries the queued messages. Call this after every log entry. */
     public void drain() {
         if (outbox.size() > 0 && sessions.isLeader()) {
             outbox.drain();
         }
     }
 
-    // ---- what the state machine says
+    // ---- output of the state machine
 
     @Override
     public void scheduleTimer(final long timerId, final long delayNs) {
@@ -222,7 +211,7 @@ public final class EgressPublisher implements PlacementOutput {
         }
     }
 
-    /** Takes out what a released peer can't read. */
+    /** Removes or replaces values that a peer with an older schema version cannot read. */
     private void keepReadable(final EgressMessage message) {
         if (message instanceof FunctionPage page && !reads(page.sessionId, 2)) {
             page.forReleasedPeer();
@@ -238,7 +227,7 @@ public final class EgressPublisher implements PlacementOutput {
             if (start.kind == SandboxKind.HANDLER) {
                 start.code = CodeContent.without(start.code);
             } else if (start.kind == SandboxKind.PROCESS) {
-                start.kind = SandboxKind.NONE; // it fails the start
+                start.kind = SandboxKind.NONE; // makes the worker fail the start
             }
         }
     }
@@ -262,7 +251,7 @@ public final class EgressPublisher implements PlacementOutput {
         }
     }
 
-    /** Why functions do not start, before the message that raises the question. */
+    /** Sends the causes of failed sandbox starts ahead of a rejection or a function list. */
     private void tellProblems(final EgressMessage message) {
         if (message instanceof Rejected rejected && rejected.reason == RejectReason.START_FAILED) {
             tellProblem(rejected.sessionId, rejected.limitOwnerId, 0);
@@ -271,7 +260,7 @@ public final class EgressPublisher implements PlacementOutput {
         }
     }
 
-    /** Without a number: the peer can miss it. */
+    /** Sends one start failure. It has no sequence number, so the peer does not notice a loss. */
     private void tellProblem(
             final long sessionId, final long functionId, final int functionVersion) {
         if (reads(sessionId, FunctionProblems.SINCE_VERSION)) {
@@ -282,7 +271,7 @@ public final class EgressPublisher implements PlacementOutput {
         }
     }
 
-    /** The part of the answer to DescribePolicy that the state machine does not know. */
+    /** Sends the storage policy, the part of the DescribePolicy response kept outside the state. */
     void storagePolicy(final long sessionId, final long correlationId, final StoragePolicy policy) {
         if (hasPeer(sessionId)) {
             final StoragePolicyReplyEncoder reply = new StoragePolicyReplyEncoder();
@@ -295,24 +284,24 @@ public final class EgressPublisher implements PlacementOutput {
         }
     }
 
-    /** Sets who sees each response to an operator's message, also on nodes that do not send it. */
+    /** Sets an observer of operator responses, which is called on followers too. */
     void onEveryNode(final Consumer<OperatorMessage> responses) {
         observer = responses;
     }
 
-    /** Who sees each answer to a question first, and may take something out of it. */
+    /** Sets a filter that may remove items from each operator response before it is sent. */
     void beforeAnswer(final Consumer<EgressMessage> filter) {
         beforeAnswer = filter;
     }
 
-    /** Sends a numbered message. @param writer returns its length with the header. */
+    /** Sends a message with a sequence number. The writer returns its length, header included. */
     void answer(final long sessionId, final ToIntFunction<MutableDirectBuffer> writer) {
         if (hasPeer(sessionId)) {
             send(sessionId, writer.applyAsInt(buffer));
         }
     }
 
-    /** The same for the response to a change, which waits until the change is durable. */
+    /** Like {@link #answer}, but holds the response until the change is durable. */
     void acknowledge(final long sessionId, final ToIntFunction<MutableDirectBuffer> writer) {
         if (hasPeer(sessionId)) {
             final int length = writer.applyAsInt(buffer);
@@ -322,7 +311,7 @@ public final class EgressPublisher implements PlacementOutput {
         }
     }
 
-    /** From now on, responses to changes wait there. */
+    /** Sets the queue in which responses wait until their changes are durable. */
     void holdIn(final HeldResponses responses) {
         held = responses;
     }
@@ -339,7 +328,7 @@ public final class EgressPublisher implements PlacementOutput {
         drain();
     }
 
-    /** The same for a message that has a term and no number. */
+    /** Like {@link #answer}, but for a message that has a term and no sequence number. */
     void tell(final long sessionId, final ToIntFunction<MutableDirectBuffer> writer) {
         if (hasPeer(sessionId)) {
             final int length = writer.applyAsInt(buffer);
@@ -348,7 +337,7 @@ public final class EgressPublisher implements PlacementOutput {
         }
     }
 
-    // ---- on its way
+    // ---- sending
 
     boolean hasPeer(final long sessionId) {
         return sessions.isLeader() && sessions.isOpen(sessionId);
@@ -358,10 +347,7 @@ public final class EgressPublisher implements PlacementOutput {
         send(sessionId, length, Integer.MAX_VALUE);
     }
 
-    /**
-     * Numbers the message in the buffer and sends it, in the newest version that level and peer
-     * allow.
-     */
+    /** Numbers and sends the buffered message, in the newest version that the peer may get. */
     private void send(final long sessionId, final int encodedLength, final int newestVersion) {
         final int length =
                 downgrade.to(
@@ -369,7 +355,7 @@ public final class EgressPublisher implements PlacementOutput {
                         buffer,
                         encodedLength);
         if (length == 0) {
-            return; // the peer would drop it and miss its number
+            return; // the peer cannot read this message, so it must not use up a sequence number
         }
         final long number = egressNumbers.get(sessionId) + 1;
         egressNumbers.put(sessionId, number);

@@ -6,7 +6,7 @@ import io.berth.schemas.protocol.WorkerEventsDecoder;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
-/** Says in words what an entry of the log is and whose, for who has to find its sender. */
+/** Describes a log entry and its sender in words, so that an operator can find the sender. */
 final class EntryDescription {
     private EntryDescription() {}
 

@@ -3,8 +3,8 @@ package io.berth.cluster;
 import org.agrona.collections.LongArrayList;
 
 /**
- * What the state machine asked of the cluster during one entry; done after the entry, when the
- * state is whole again. Single threaded.
+ * The timer and the session closes that the state machine requested during one log entry. They are
+ * carried out after the entry, when the state is consistent. Single-threaded.
  */
 public final class EntryEffects {
     private boolean timerAsked;
@@ -22,9 +22,7 @@ public final class EntryEffects {
         sessionsToClose.addLong(sessionId);
     }
 
-    /**
-     * @return whether a timer was asked for since the last call.
-     */
+    /** Returns whether a timer was requested since the last call. */
     public boolean takeTimer() {
         final boolean asked = timerAsked;
         timerAsked = false;
@@ -35,14 +33,12 @@ public final class EntryEffects {
         return timerId;
     }
 
-    /** From the time of the entry that asked for it. */
+    /** Returns the timer's delay, counted from the timestamp of the requesting entry. */
     public long timerDelayNs() {
         return timerDelayNs;
     }
 
-    /**
-     * @return to be cleared by the caller.
-     */
+    /** Returns the sessions to close. The caller must clear the list. */
     public LongArrayList sessionsToClose() {
         return sessionsToClose;
     }

@@ -1,8 +1,6 @@
 package io.berth.cluster;
 
-/**
- * What is known of the log entry in hand besides its body. One object, filled again for each entry.
- */
+/** The metadata of the log entry being applied. One instance is reused for all entries. */
 final class EntryFrame {
     long timestampNs;
     long sessionId;
@@ -28,10 +26,7 @@ final class EntryFrame {
         this.version = version;
     }
 
-    /**
-     * Marks that the state machine is called from here on: a failure is no longer one of decoding
-     * (rule 32).
-     */
+    /** Marks the end of decoding: later failures are the state machine's (rule 32). */
     void dispatching() {
         dispatched = true;
     }

@@ -4,10 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Walks along the log beside the state machine and knows when an entry comes that is to be left out
- * (rule 32). Every entry costs one comparison. Single threaded.
- */
+/** Detects the log entries to skip (rule 32), at one comparison per entry. Single-threaded. */
 final class EntrySkips {
     private static final String KEY = "berth.skip.entry";
 
@@ -16,9 +13,7 @@ final class EntrySkips {
     private int next;
     private long nextPosition;
 
-    /**
-     * @param log hears of positions that are of no use any more, once each.
-     */
+    /** The log receives one line for each skip that turns out to be unneeded. */
     EntrySkips(final List<EntrySkip> skips, final Consumer<String> log) {
         this.skips = skips.stream().sorted(Comparator.comparingLong(EntrySkip::position)).toList();
         this.log = log;
@@ -30,7 +25,7 @@ final class EntrySkips {
         nextPosition = index < skips.size() ? skips.get(index).position() : Long.MAX_VALUE;
     }
 
-    /** The state is that of this position; what lies before it is in it. */
+    /** Discards the skips up to this position, which the loaded snapshot already covers. */
     void startAt(final long position) {
         while (nextPosition <= position) {
             log.accept(
@@ -44,11 +39,7 @@ final class EntrySkips {
         }
     }
 
-    /**
-     * The entry that ends at this position comes.
-     *
-     * @return how it is left out, or null where it is to be applied.
-     */
+    /** Returns the skip for the entry that ends at this position, or null to apply the entry. */
     EntrySkip take(final long position) {
         if (position < nextPosition) {
             return null;

@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Looks after each entry at the cell epoch (rule 2): counts, keeps the number where a backup cannot
- * take it back, and says what needs a person. Proofs are told at the first one and then each time
- * that they have doubled.
+ * Checks the cluster epoch after each entry (rule 2): updates counters, saves the epoch where a
+ * restore cannot revert it, and logs problems. Evidence of a state regression is logged the first
+ * time and then whenever its count doubles.
  */
 final class EpochWatch {
     private final Consumer<String> log;
@@ -16,17 +16,13 @@ final class EpochWatch {
     private boolean held;
     private long tellAt = 1;
 
-    /**
-     * @param keeper takes each epoch that comes into force; must not throw.
-     */
+    /** The keeper saves each new epoch and must not throw. */
     EpochWatch(final Consumer<String> log, final IntConsumer keeper) {
         this.log = log;
         this.keeper = keeper;
     }
 
-    /**
-     * @param isReplay whether the entry is older than this run of the node, so that it is no news.
-     */
+    /** Checks the epoch. Nothing is logged for a replayed entry, which predates this process. */
     void look(final StateMachine heart, final ServiceCounters counters, final boolean isReplay) {
         final long proofs = heart.provenBack();
         counters.set(ServiceCounters.Kind.CELL_EPOCH, heart.cellEpoch());

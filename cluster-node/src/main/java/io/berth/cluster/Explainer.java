@@ -14,15 +14,15 @@ import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Answers Explain from the journal, on the leader. One thread, the service's. */
+/** Responds to Explain queries from the leader's call journal. Runs on the service's thread. */
 final class Explainer {
     /**
-     * A question searches all notes while calls wait. One that comes sooner after the last gets no
-     * answer, and is asked again. Operators have a pause of their own, lest a caller starves them.
+     * The minimum time between queries, because a search delays calls. An earlier query is ignored
+     * and its sender retries. Operators are limited separately, so callers cannot starve them.
      */
     static final long PAUSE_NS = 20_000_000L;
 
-    /** Whose calls a session may know of. */
+    /** Decides which tenants' calls a session may see. */
     interface Sight {
         boolean sees(long sessionId, String tenant);
     }
@@ -34,7 +34,7 @@ final class Explainer {
     private final Sight sight;
     private final LongPredicate isOperator;
 
-    /** For operators, and for all others. */
+    /** The earliest time of the next query: index 0 for operators, 1 for all other sessions. */
     private final long[] nextNs = new long[2];
 
     Explainer(
@@ -48,9 +48,7 @@ final class Explainer {
         this.isOperator = isOperator;
     }
 
-    /**
-     * @param buffer has an Explain of sound structure.
-     */
+    /** Handles an Explain message, which must have passed the structure check. */
     void onExplain(final long sessionId, final DirectBuffer buffer, final int offset) {
         final int asker = isOperator.test(sessionId) ? 0 : 1;
         if (!publisher.hasPeer(sessionId) || journal.nowNs() < nextNs[asker]) {
@@ -76,7 +74,7 @@ final class Explainer {
     }
 
     /**
-     * @return null: for this session there is no such function.
+     * Returns the matching notes, or null if the function is unknown or hidden from the session.
      */
     private List<CallNote> notes(final long sessionId) {
         if (question.invocationId() != 0) {

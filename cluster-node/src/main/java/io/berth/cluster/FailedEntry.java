@@ -1,18 +1,15 @@
 package io.berth.cluster;
 
 /**
- * The entry of the log at which this node has stopped, because the state machine could not apply
- * it.
+ * A log entry that the state machine could not apply, which stopped this node.
  *
- * @param position where the entry ends in the log, in bytes.
- * @param digestBefore rolling digest before it, the same on every node (rule 37).
- * @param entry what it is and whose, in words.
- * @param failure what went wrong, in one line.
+ * @param position the entry's end position in the log, in bytes.
+ * @param digestBefore the rolling digest before the entry, equal on every node (rule 37).
+ * @param entry a description of the entry and its sender.
+ * @param failure a one-line description of the error.
  */
 public record FailedEntry(long position, long digestBefore, String entry, String failure) {
-    /**
-     * @return the value of berth.skip.entry that leaves it out.
-     */
+    /** Returns the value of berth.skip.entry that skips this entry. */
     public EntrySkip skip() {
         return EntrySkip.at(position, digestBefore);
     }

@@ -1,16 +1,13 @@
 package io.berth.cluster;
 
-/** Says what went wrong in one line. */
+/** Formats exceptions as one line. */
 public final class Failures {
     private static final int MAX_FRAMES = 4;
     private static final int MAX_CAUSES = 4;
 
     private Failures() {}
 
-    /**
-     * @return class, message and the innermost frames of a failure and of its causes, without a
-     *     line break.
-     */
+    /** Returns the class, message and top stack frames of an exception and of its causes. */
     public static String describe(final Throwable failure) {
         final StringBuilder line = new StringBuilder(200);
         Throwable current = failure;

@@ -2,28 +2,21 @@ package io.berth.cluster;
 
 import java.nio.charset.StandardCharsets;
 
-/** Checks of single values that the message structure cannot express. Pure, no state. */
+/** Stateless checks of field values, which the structure check does not cover. */
 final class FieldChecks {
     private FieldChecks() {}
 
-    /**
-     * @return whether an unsigned 32-bit value fits the {@code int} that the state machine takes.
-     */
+    /** Returns whether an unsigned 32-bit value fits in an {@code int}. */
     static boolean fitsInt(final long value) {
         return value >= 0 && value <= Integer.MAX_VALUE;
     }
 
-    /**
-     * @return the text, or null where the bytes are not well-formed UTF-8.
-     */
+    /** Returns the decoded text, or null if {@link #isUtf8} rejects the bytes. */
     static String text(final byte[] bytes, final int length) {
         return isUtf8(bytes, length) ? new String(bytes, 0, length, StandardCharsets.UTF_8) : null;
     }
 
-    /**
-     * Strict UTF-8 after RFC 3629: no overlong forms, no surrogates, nothing above U+10FFFF, no
-     * control characters.
-     */
+    /** Returns whether the bytes are strict UTF-8 (RFC 3629) without ASCII control characters. */
     static boolean isUtf8(final byte[] bytes, final int length) {
         int i = 0;
         while (i < length) {

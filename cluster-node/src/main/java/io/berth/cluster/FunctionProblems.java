@@ -8,11 +8,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Why the last starts of functions failed, for people. Kept beside the state, as nothing depends on
- * it: a node that starts from a snapshot has what was said since. One thread.
+ * The latest sandbox start failure of each function, for diagnostics. It is not in snapshots, so a
+ * restarted node knows only the failures logged since its snapshot. Single-threaded.
  */
 final class FunctionProblems {
-    /** Who reads an older version of the schema is told nothing. */
+    /** Clients with an older schema version do not receive this message. */
     static final int SINCE_VERSION = 2;
 
     private static final int MOST = 1_024;
@@ -31,21 +31,18 @@ final class FunctionProblems {
     private final FunctionProblemEncoder message = new FunctionProblemEncoder();
 
     void put(final long functionId, final int functionVersion, final String text) {
-        problems.remove(functionId); // the newest come last
+        problems.remove(functionId); // moves the function to the end of the eviction order
         problems.put(functionId, new Problem(functionVersion, text));
     }
 
-    /** The function serves. */
+    /** Forgets the function's start failure, because a call has been placed. */
     void onPlaced(final long functionId) {
         if (!problems.isEmpty()) {
             problems.remove(functionId);
         }
     }
 
-    /**
-     * @param functionVersion 0: whichever it is.
-     * @return length of the message, 0 where there is nothing to tell.
-     */
+    /** Encodes a function's failure and returns the length, or 0 if none. Version 0 matches any. */
     int encode(final long term, final long functionId, final int functionVersion) {
         final Problem problem = problems.get(functionId);
         if (problem == null || functionVersion != 0 && functionVersion != problem.functionVersion) {
@@ -59,9 +56,6 @@ final class FunctionProblems {
         return MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
     }
 
-    /**
-     * @return what was encoded last.
-     */
     DirectBuffer buffer() {
         return buffer;
     }

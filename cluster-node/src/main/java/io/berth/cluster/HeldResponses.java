@@ -4,11 +4,11 @@ import java.util.ArrayDeque;
 import org.agrona.DirectBuffer;
 
 /**
- * Responses to changes that wait until a majority has the change on its disks. They get their
- * numbers only when they leave, so the calls of the same session do not wait behind them.
+ * Holds responses to changes until a majority has synced the change to disk. A response gets its
+ * sequence number only when released, so it does not delay the session's other messages.
  */
 final class HeldResponses {
-    /** Beyond this the oldest response is dropped, and its sender retries. */
+    /** The queue's capacity. On overflow the oldest response is dropped, and the client retries. */
     static final int MAX_HELD = 16_384;
 
     /** An encoded response, and the newest schema version that it may be sent in. */
@@ -21,7 +21,7 @@ final class HeldResponses {
         this.durability = durability;
     }
 
-    /** Returns false if no change is pending, so that the response can go at once. */
+    /** Queues a response, or returns false if no change is pending and it can be sent now. */
     boolean hold(
             final long sessionId, final DirectBuffer buffer, final int length, final int version) {
         if (held.isEmpty() && durability.lastChange() <= durability.onMajority()) {

@@ -26,10 +26,9 @@ import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes the messages of the log and calls the state machine: structure first, then values, then
- * one typed call. Whatever does not pass becomes {@link PlacementCommands#undecodable}, the same on
- * every node: the outcome depends on the bytes alone (rules 32, 36). Single threaded; nothing is
- * allocated for the messages of the steady path.
+ * Validates and decodes log messages and passes them to the state machine. An invalid message
+ * becomes {@link PlacementCommands#undecodable} on every node, because validation is deterministic
+ * (rules 32, 36). Single-threaded; the hot path does not allocate.
  */
 public final class IngressAdapter {
     private static final long INTERNAL_RETRY_AFTER_NS = 100_000_000L;
@@ -44,12 +43,7 @@ public final class IngressAdapter {
     private final RequestDecoder requests = new RequestDecoder();
     private final OperatorDecoder operators = new OperatorDecoder();
 
-    /**
-     * @param commands the state machine.
-     * @param output where an INTERNAL rejection goes when an entry failed before the state machine
-     *     saw it.
-     * @param faults counts what did not pass.
-     */
+    /** The output receives an INTERNAL rejection if an entry throws during decoding. */
     public IngressAdapter(
             final PlacementCommands commands,
             final PlacementOutput output,
@@ -60,8 +54,8 @@ public final class IngressAdapter {
     }
 
     /**
-     * A level reads the messages up to the schema version of its number, and the values that it
-     * knows: what came later is as undecodable as it is to a released node.
+     * Sets the feature level, which is also the newest accepted schema version. Newer messages and
+     * values are undecodable, as they are on older nodes.
      */
     void featureLevel(final int featureLevel) {
         acceptedVersion = featureLevel;
@@ -74,10 +68,10 @@ public final class IngressAdapter {
     }
 
     /**
-     * One message of a session. Throws nothing for any bytes; a failure inside the state machine
-     * passes through.
+     * Decodes and applies one message. Invalid bytes never throw, but exceptions from the state
+     * machine propagate.
      *
-     * @param principalHash hash of the encoded principal of the session, 0 where there is none.
+     * @param principalHash the hash of the session's principal, or 0 if it has none.
      */
     public void onMessage(
             final long timestampNs,
@@ -103,10 +97,7 @@ public final class IngressAdapter {
         }
     }
 
-    /**
-     * One message that the operator leaves out (rule 32): of all that it says only whose request it
-     * was is used, where it is one.
-     */
+    /** Skips a message (rule 32). An Invoke is still decoded, to identify the request. */
     void onSkippedMessage(
             final long timestampNs,
             final long logPosition,
@@ -150,10 +141,7 @@ public final class IngressAdapter {
         return true;
     }
 
-    /**
-     * Answers INTERNAL where the message says whom to answer; the state machine has not been called
-     * yet.
-     */
+    /** Rejects a message with INTERNAL if it identifies a request. The state is untouched. */
     private void rejectAsInternal(final DirectBuffer buffer, final int offset, final int length) {
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         if (entry.templateId == InvokeDecoder.TEMPLATE_ID

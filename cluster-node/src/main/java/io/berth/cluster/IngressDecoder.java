@@ -5,10 +5,7 @@ import io.berth.schemas.protocol.BooleanType;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
-/**
- * Reads messages of the log whose structure has been checked, and checks what the structure leaves
- * open. Single threaded.
- */
+/** Decodes log messages of valid structure and validates their values. Single-threaded. */
 abstract class IngressDecoder {
     /** Copies the next text of a message and returns its length. */
     interface TextField {
@@ -19,15 +16,15 @@ abstract class IngressDecoder {
     long session;
     boolean isSound;
 
-    /** As long as the schema allows a text to be. */
+    /** A buffer for the longest string that the schema allows. */
     private final byte[] scratch = new byte[512];
 
     private DirectBuffer buffer;
     private int body;
 
     /**
-     * @return the message, filled again by the next call, or null where it is of no kind that is
-     *     read here, or a value is none that the state machine takes.
+     * Returns the decoded message, which the next call may overwrite, or null if this decoder does
+     * not handle its type or a value is invalid.
      */
     final IngressMessage read(final EntryFrame ofEntry, final DirectBuffer from, final int at) {
         entry = ofEntry;
@@ -46,7 +43,7 @@ abstract class IngressDecoder {
         return decoder;
     }
 
-    /** An unsigned number that has to fit the {@code int} that the state machine takes. */
+    /** Narrows an unsigned number, and marks the message invalid if it does not fit. */
     final int toInt(final long value) {
         isSound &= FieldChecks.fitsInt(value);
         return (int) value;

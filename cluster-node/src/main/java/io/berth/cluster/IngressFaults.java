@@ -1,10 +1,10 @@
 package io.berth.cluster;
 
-/** Told of entries that did not become a command. Must not throw. */
+/** A listener for log entries that could not be decoded. Implementations must not throw. */
 public interface IngressFaults {
-    /** An entry did not decode or held a value out of range. */
+    /** Reports an entry that was malformed or held a value out of range. */
     void onUndecodable();
 
-    /** An entry failed before the state machine saw it, for a reason of our own. */
+    /** Reports an internal error that occurred before the entry reached the state machine. */
     void onInternalError(Throwable failure);
 }

@@ -6,14 +6,11 @@ import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.wire.RecordFields;
 import org.agrona.MutableDirectBuffer;
 
-/** The message that gives a cell its first settings (rule 33). */
+/** Encodes the message that gives a cluster its initial settings (rule 33). */
 public final class InitialiseCellMessage {
     private InitialiseCellMessage() {}
 
-    /**
-     * @param correlationId returned with the answer.
-     * @return length of the message.
-     */
+    /** Encodes the message and returns its length. */
     public static int encode(
             final MutableDirectBuffer buffer,
             final int offset,

@@ -5,10 +5,7 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Says who leads, once that stands: a log that is replayed runs through many terms in a moment. One
- * thread.
- */
+/** Logs the leader once a term has lasted 200 ms, so that replay is quiet. Single-threaded. */
 final class LeadershipLog {
     private static final long SETTLED_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -25,9 +22,7 @@ final class LeadershipLog {
         this.log = log;
     }
 
-    /**
-     * @param timestampNs cluster time at which the term began.
-     */
+    /** Records a new term and the cluster time at which it started. */
     void onTerm(final long newTerm, final int newLeader, final long timestampNs) {
         term = newTerm;
         leader = newLeader;
@@ -36,7 +31,7 @@ final class LeadershipLog {
         isTimed = false;
     }
 
-    /** A leader that replays its own log is a follower in between. */
+    /** Logs the loss only if the leadership was logged: roles also change during replay. */
     void onLeadershipLost() {
         if (isSaidToLead) {
             isSaidToLead = false;
@@ -44,10 +39,7 @@ final class LeadershipLog {
         }
     }
 
-    /**
-     * @param nowNs of a clock that only runs forward.
-     * @param self number of this node.
-     */
+    /** Logs the leader if due. {@code nowNs} is monotonic, and {@code self} is this node's id. */
     void poll(final long nowNs, final int self) {
         if (isSaid) {
             return;

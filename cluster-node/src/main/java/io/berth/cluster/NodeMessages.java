@@ -12,9 +12,8 @@ import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
 /**
- * Messages of the log that are for the nodes, not for the state machine: how they write the next
- * term, what peers read, which keys workers have, and what became of a call. A released node counts
- * them as undecodable and goes on. Single threaded.
+ * Handles the log messages that bypass the state machine: SetFeatureLevel, PeerVersion, WorkerKeys
+ * and Explain. Older nodes count them as undecodable and continue. Single-threaded.
  */
 final class NodeMessages {
     private final StructureCheck structure = StructureCheck.protocol();
@@ -35,16 +34,12 @@ final class NodeMessages {
         this.publisher = publisher;
     }
 
-    /**
-     * @return the feature level that an operator wants the next term to have.
-     */
+    /** Returns the feature level that an operator has requested for the next term. */
     int wantedLevel() {
         return wantedLevel;
     }
 
-    /**
-     * @return the template of the message where it was one for the nodes, else 0.
-     */
+    /** Handles a message and returns its template id, or returns 0 if it is not handled here. */
     int take(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return 0;

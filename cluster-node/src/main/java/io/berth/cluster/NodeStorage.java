@@ -1,21 +1,21 @@
 package io.berth.cluster;
 
-/** What the keeper of a node's disk and its service tell each other. Safe from any thread. */
+/** The state shared by a node's storage threads and its clustered service. Thread-safe. */
 public final class NodeStorage {
-    /** How much room there is. */
+    /** How much free disk space is left. */
     public enum Level {
         AMPLE,
-        /** An operator should look: room for some hours of log, or less. */
+        /** Space is left for a few hours of Raft log at most, so an operator should act. */
         SHORT,
-        /** No new calls should come, so that there is still room for snapshots. */
+        /** Clients should pause new calls, to leave space for snapshots. */
         LOW
     }
 
     /**
-     * Of the backups that the node writes by itself.
+     * The status of the node's automatic backups.
      *
-     * @param newestS time of the state in the newest, in seconds since 1970; 0: there is none.
-     * @param intervalS seconds between two; 0: it writes none.
+     * @param newestS the time of the newest backup's state in seconds since 1970, or 0 if none.
+     * @param intervalS the seconds between backups, or 0 if backups are disabled.
      */
     public record Backups(long newestS, long intervalS, long failures) {}
 
@@ -28,17 +28,13 @@ public final class NodeStorage {
     private volatile boolean fitsSnapshot = true;
     private volatile StoragePolicy policy = StoragePolicy.DEFAULT;
 
-    /**
-     * @param freeBytes that the node may still write.
-     * @param fitsSnapshot whether a snapshot fits there.
-     */
+    /** Publishes the result of a disk space check. */
     public void set(final long freeBytes, final Level level, final boolean fitsSnapshot) {
         this.freeBytes = freeBytes;
         this.level = level;
         this.fitsSnapshot = fitsSnapshot;
     }
 
-    /** Returns how far the log is synced. */
     public Durability durability() {
         return durability;
     }
@@ -51,22 +47,20 @@ public final class NodeStorage {
         return level;
     }
 
-    /** Returns what is damaged in the data of the running node, or null. */
+    /** Returns a description of the damage to the node's data, or null if none is known. */
     public String damage() {
         return damage;
     }
 
-    /** Sets what is damaged, or null. */
     public void damage(final String reason) {
         damage = reason;
     }
 
-    /** Sets how many files of code the node is known to lack. */
+    /** Sets how many function code files the node is known to lack. */
     public void missingCode(final int files) {
         missingCode = files;
     }
 
-    /** Says how backups go. */
     public void backups(final Backups backups) {
         this.backups = backups;
     }
@@ -81,17 +75,14 @@ public final class NodeStorage {
         counters.set(ServiceCounters.Kind.BACKUP_FAILURES, backups.failures);
     }
 
-    /** Whether the disk has room for a snapshot. */
     public boolean fitsSnapshot() {
         return fitsSnapshot;
     }
 
-    /** The one in force. */
     public StoragePolicy policy() {
         return policy;
     }
 
-    /** Sets the one in force; the service does so when the log says it. */
     public void policy(final StoragePolicy policy) {
         this.policy = policy;
     }

@@ -74,11 +74,11 @@ import io.berth.wire.RecordFields;
 import io.berth.wire.Route;
 import java.util.List;
 
-/** Reads what operators say. */
+/** Decodes the messages of operators. */
 final class OperatorDecoder extends IngressDecoder {
     private SandboxKind newestKind = SandboxKind.PROCESS;
 
-    /** Takes the values that this level knows: a released node refuses all others. */
+    /** Restricts the accepted values to those of this feature level, as older nodes do. */
     void featureLevel(final int featureLevel) {
         newestKind = featureLevel < 2 ? SandboxKind.SYNTHETIC : SandboxKind.PROCESS;
     }
@@ -120,7 +120,7 @@ final class OperatorDecoder extends IngressDecoder {
         };
     }
 
-    // ---- the cell and its functions
+    // ---- the cluster and its functions
 
     private InitialiseCell read(final InitialiseCellDecoder m) {
         return new InitialiseCell(
@@ -197,7 +197,7 @@ final class OperatorDecoder extends IngressDecoder {
                 quota(m.codeQuotaMb()));
     }
 
-    /** The null value, which an older message reads as, leaves the quota as it is. */
+    /** Returns -1 (unchanged) for SBE's null value, which older messages also yield. */
     private int quota(final long megabytes) {
         return megabytes == SetTenantDecoder.memoryQuotaMbNullValue() ? -1 : toInt(megabytes);
     }
@@ -303,7 +303,7 @@ final class OperatorDecoder extends IngressDecoder {
     }
 
     private DeployFunction read(final DeployFunctionDecoder m) {
-        // All its texts are checked before they are read by name.
+        // Validate all strings first, because RecordFields reads them without checks.
         final int texts = m.limit();
         List.<TextField>of(m::getTenant, m::getName, m::getCode, m::getLabels).forEach(this::text);
         m.limit(texts);

@@ -7,34 +7,31 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Egress of the leader on its way out. A message is offered at once; one that meets back pressure
- * waits in a bounded, preallocated space and is offered again at the next entries, in order per
- * session. When the space is used up the oldest message of a session is dropped and counted. No
- * part of the state (rule 30). Single threaded.
+ * Sends the leader's egress. Back-pressured messages wait in a bounded, preallocated buffer and are
+ * retried at later log entries, in order per session. On overflow a session's oldest message is
+ * dropped and counted. The outbox is not replicated (rule 30). Single-threaded.
  */
 public final class Outbox {
-    /** Longest message, in bytes (rule 31). */
+    /** The maximum message length, in bytes (rule 31). */
     public static final int MAX_MESSAGE_LENGTH = 1024;
 
-    /** Result of an offer: gone on its way. */
+    /** Offer result: the message was sent. */
     public static final int SENT = 0;
 
-    /** Result of an offer: try again at a later entry. */
+    /** Offer result: retry at a later log entry. */
     public static final int WAIT = 1;
 
-    /** Result of an offer: the session is gone, nothing will ever reach it. */
+    /** Offer result: the session is closed for good. */
     public static final int GONE = 2;
 
-    /** Where messages go. */
+    /** Offers a message to a session without blocking. */
     @FunctionalInterface
     public interface Offerer {
-        /**
-         * @return {@link #SENT}, {@link #WAIT} or {@link #GONE}.
-         */
+        /** Returns {@link #SENT}, {@link #WAIT} or {@link #GONE}. */
         int offer(long sessionId, DirectBuffer buffer, int offset, int length);
     }
 
-    /** Told of each message that was dropped. */
+    /** A listener for dropped messages. */
     @FunctionalInterface
     public interface DropListener {
         void onDropped();
@@ -56,7 +53,7 @@ public final class Outbox {
     private int count;
     private int cursor;
 
-    /** The messages of one session that wait, oldest first. */
+    /** The queued messages of one session, oldest first. */
     private static final class Waiting {
         private long sessionId;
         private int head = NONE;
@@ -64,10 +61,7 @@ public final class Outbox {
         private int count;
     }
 
-    /**
-     * @param capacity most messages that wait, over all sessions.
-     * @param maxPerSession most messages of one session that wait.
-     */
+    /** Both limits count queued messages: in total, and per session. */
     public Outbox(
             final int capacity,
             final int maxPerSession,
@@ -85,7 +79,7 @@ public final class Outbox {
         freeHead = capacity > 0 ? 0 : NONE;
     }
 
-    /** Offers a message or lets it wait behind those of the same session. */
+    /** Sends a message, or queues it on back pressure or behind the session's queued messages. */
     public void send(
             final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         Waiting waiting = count == 0 ? null : waitingBySession.get(sessionId);
@@ -103,10 +97,7 @@ public final class Outbox {
         append(waiting, buffer, offset, length);
     }
 
-    /**
-     * Offers what waits, a session at a time, until each is empty or meets back pressure again;
-     * bounded work.
-     */
+    /** Retries queued messages session by session, with a bounded number of offers per call. */
     public void drain() {
         int offers = 0;
         int sessionsLeft = waitingSessions.size();
@@ -138,7 +129,7 @@ public final class Outbox {
         }
     }
 
-    /** Forgets what waits for a session that was closed. */
+    /** Drops the closed session's queued messages. */
     public void onSessionClosed(final long sessionId) {
         final Waiting waiting = waitingBySession.get(sessionId);
         if (waiting != null) {
@@ -147,9 +138,7 @@ public final class Outbox {
         }
     }
 
-    /**
-     * Forgets everything: this node leads no longer, or leads anew. Peers ask for what they missed.
-     */
+    /** Drops all queued messages on a leadership change. Peers resync to get what they missed. */
     public void clear() {
         while (!waitingSessions.isEmpty()) {
             final int last = waitingSessions.size() - 1;
@@ -158,9 +147,7 @@ public final class Outbox {
         }
     }
 
-    /**
-     * @return how many messages wait.
-     */
+    /** Returns the number of queued messages. */
     public int size() {
         return count;
     }

@@ -56,8 +56,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
- * What callers, owners and workers may say and see. What is not listed here is for operators. One
- * thread; nothing is allocated for the messages of the steady path.
+ * Defines what callers, owners and workers may send and see. Unlisted messages are reserved for
+ * operators. Single-threaded; the hot path does not allocate.
  */
 final class Permissions {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -72,7 +72,7 @@ final class Permissions {
         this.heart = heart;
     }
 
-    /** Takes the message that is judged next, which has a header at least. */
+    /** Sets the message to check, which must have at least a header. */
     Permissions wrap(final DirectBuffer buffer, final int offset, final int messageLength) {
         header.wrap(buffer, offset);
         length = messageLength;
@@ -80,7 +80,8 @@ final class Permissions {
     }
 
     /**
-     * The state machine itself ties the ids of clients and workers to the session of their Hello.
+     * Returns whether the grant allows the message. The state machine itself checks that client and
+     * worker ids belong to the session that sent their Hello.
      */
     boolean allows(final Grant grant) {
         final boolean works = grant.role() == KeyRole.WORKER;
@@ -135,14 +136,12 @@ final class Permissions {
         };
     }
 
-    /**
-     * @param tenant null: the message is about nothing that there is, as its answer will say.
-     */
+    /** A null tenant is allowed: the target does not exist, and the response will report that. */
     private static boolean has(final Grant grant, final String tenant) {
         return tenant == null || grant.tenants().contains(tenant);
     }
 
-    /** Whose function or invocation the message is about. */
+    /** Returns the tenant that owns the function or invocation named in the message. */
     private String tenant() {
         return switch (header.templateId()) {
             case ResolveFunctionDecoder.TEMPLATE_ID -> as(new ResolveFunctionDecoder()).tenant();
@@ -163,12 +162,12 @@ final class Permissions {
         };
     }
 
-    /** The answer that refuses the message; null: it gets none. */
+    /** Returns the NOT_ALLOWED response to the message, or null if the message is malformed. */
     EgressMessage refusal() {
         if (length < BODY + Long.BYTES || !isSound()) {
             return null;
         }
-        // Hellos begin with their nonce, questions with their correlation id.
+        // A Hello starts with its nonce, and a query with its correlation id.
         final long first = word(0);
         switch (header.templateId()) {
             case ClientHelloDecoder.TEMPLATE_ID, WorkerHelloDecoder.TEMPLATE_ID -> {
@@ -199,7 +198,7 @@ final class Permissions {
         }
     }
 
-    /** Takes out of a page what is of other tenants. */
+    /** Removes the items of all other tenants from a page of results. */
     static void hideOthers(final List<String> tenants, final EgressMessage answer) {
         if (answer instanceof TenantPage page) {
             page.items.removeIf(one -> !tenants.contains(one.name()));

@@ -8,11 +8,11 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * Certifies placements with the key that was agreed with their worker, else with its newest shared
- * one (rule 39). Keys are no part of the state: nothing here reaches a digest. Not thread safe.
+ * Signs placements with the key agreed with the worker, or else with the worker's newest shared key
+ * (rule 39). Keys are not replicated and affect no digest. Not thread-safe.
  */
 public final class PlacementCertifier {
-    /** Bytes of a certificate. */
+    /** The length of a certificate, in bytes. */
     public static final int MAC_LENGTH = 16;
 
     private final KeyFile keys;
@@ -33,10 +33,8 @@ public final class PlacementCertifier {
     }
 
     /**
-     * Makes the certificate of a placement, to be read from {@link #mac()}.
-     *
-     * @return id of the key that made it, or 0 where there is no key for the worker: the
-     *     certificate is then all zeroes, which every worker refuses.
+     * Computes a placement's certificate into {@link #mac()} and returns the signing key's id.
+     * Without a key it returns 0 and zeroes the certificate, which every worker rejects.
      */
     public long certify(final Placed placed) {
         final KeyFile.Entry newest = keyOf(placed.workerId, placed.workerName);
@@ -61,16 +59,13 @@ public final class PlacementCertifier {
         return newest.keyId();
     }
 
-    /** Null: there is none for this worker. */
+    /** Returns the key that signs this worker's placements, or null if there is none. */
     KeyFile.Entry keyOf(final long workerId, final String workerName) {
         final KeyFile.Entry ofPair = agreed == null ? null : agreed.of(workerId, workerName);
         return ofPair == null ? keys.newest(workerName) : ofPair;
     }
 
-    /**
-     * @param proofs what a worker has made with its keys, by their ids.
-     * @return whether it has the key that its placements are certified with.
-     */
+    /** Checks the worker's proofs, indexed by key id, against its newest shared key. */
     KeyFinding find(final String workerName, final long nonce, final Map<Long, byte[]> proofs) {
         final KeyFile.Entry newest = keys.newest(workerName);
         if (newest == null) {
@@ -82,9 +77,7 @@ public final class PlacementCertifier {
                 : KeyFinding.DIFFERENT;
     }
 
-    /**
-     * @return the certificate made last; overwritten by the next one.
-     */
+    /** Returns the latest certificate. The next {@link #certify} overwrites the array. */
     public byte[] mac() {
         return mac;
     }

@@ -27,10 +27,9 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * The placement state machine as a service of Aeron Cluster. Each callback is one log entry: it is
- * handed to the state machine, and what that asked of the cluster is done once it has returned.
- * Whatever escapes the state machine stops the node, because the entry may be half applied (rule
- * 32). One thread, the container's.
+ * Runs the placement state machine as an Aeron Cluster service. Each callback applies one log entry
+ * and then carries out the requested effects. Any exception from the state machine stops the node,
+ * because the entry may be half applied (rule 32). Runs on the container's thread.
  */
 public final class PlacementClusteredService implements ClusteredService {
     private static final int OUTBOX_SHARE_OF_A_SESSION = 4;
@@ -71,21 +70,17 @@ public final class PlacementClusteredService implements ClusteredService {
     private int levelInForce;
     private int nextLevel;
 
-    /** Background work is also done while a snapshot is half loaded. */
+    /** Whether onStart has finished. Aeron also runs background work while loading a snapshot. */
     private boolean isStarted;
 
     /**
-     * @param heartFactory makes the state machine around its output.
-     * @param certifier certifies placements.
-     * @param outboxCapacity most answers that wait for slow sessions, each 1 KiB.
-     * @param skips entries to leave out, the same on every node (rule 32).
-     * @param failures takes the entry at which the node stops; must not throw.
-     * @param log takes one line for what an operator should know; must not throw.
-     * @param epochKeeper takes each cell epoch that comes into force; must not throw.
-     * @param levelKeeper takes the feature level that the next term is to have; must not throw.
-     * @param storage what the node has of disk, and the policy for it.
-     * @param sessionLimits are told how many sessions there are.
-     * @param accessView is told the keys in force.
+     * Creates the service. The four consumers must not throw.
+     *
+     * @param outboxCapacity the maximum number of responses queued for slow sessions, 1 KiB each.
+     * @param skips the entries to skip, which must be the same on every node (rule 32).
+     * @param failures receives the entry at which the node stops.
+     * @param epochKeeper receives each new cluster epoch.
+     * @param levelKeeper receives the feature level for the next term.
      */
     public PlacementClusteredService(
             final Function<PlacementOutput, StateMachine> heartFactory,
@@ -205,7 +200,7 @@ public final class PlacementClusteredService implements ClusteredService {
             if (Changes.isChange(buffer, offset, length)) {
                 storage.durability().onChange(cluster.logPosition());
             }
-            // Before the answer, which ends what was said earlier.
+            // HoldCalls and SessionUse must reach the peer before the message's response.
             holder.onMessage(sessionId, buffer, offset, length);
             roster.onMessage(sessionId, buffer, offset, length);
             if (isLeftOut) {
@@ -304,7 +299,7 @@ public final class PlacementClusteredService implements ClusteredService {
         }
     }
 
-    /** Decides only what is written to the node's own log, never anything of the state. */
+    /** Returns whether the entry predates this process. Use it only for diagnostic logging. */
     private boolean isReplay() {
         return cluster.time() < startedNs;
     }
@@ -335,7 +330,7 @@ public final class PlacementClusteredService implements ClusteredService {
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
         if (!storage.fitsSnapshot()) {
-            // Such a snapshot does not count and the node goes on; one cut off would end it.
+            // Throwing only discards this snapshot, whereas a full disk would stop the node.
             throw new ClusterException(
                     "skipping the snapshot on this node: only "
                             + (storage.freeBytes() >> 20)
@@ -350,7 +345,7 @@ public final class PlacementClusteredService implements ClusteredService {
         counters.increment(ServiceCounters.Kind.SNAPSHOTS_TAKEN);
     }
 
-    /** Changes nothing of the state. */
+    /** Updates counters and serves other threads' queries, without changing the state. */
     @Override
     public int doBackgroundWork(final long nowNs) {
         leadership.poll(nowNs, cluster.memberId());
@@ -380,12 +375,11 @@ public final class PlacementClusteredService implements ClusteredService {
         return 1;
     }
 
-    /** What other threads see of this service. */
     public ServiceWindow window() {
         return window;
     }
 
-    /** Whether any call waits after the last entry; from any thread. */
+    /** Returns whether any call is queued after the last entry. Thread-safe. */
     public boolean hasQueued() {
         return hasQueued;
     }
@@ -406,8 +400,8 @@ public final class PlacementClusteredService implements ClusteredService {
     }
 
     /**
-     * Called before each entry is handed to the state machine. The position of an entry is where it
-     * ends in the log: the same on every node and at each replay.
+     * Returns whether to skip the current entry, and must be called before each entry. Entries are
+     * identified by their end position, which is the same on every node and replay.
      */
     private boolean isLeftOut() {
         digestBefore = heart.rollingDigest();
@@ -439,7 +433,7 @@ public final class PlacementClusteredService implements ClusteredService {
                         + " after");
     }
 
-    /** Does what the entry asked of the cluster, now that the state is whole. */
+    /** Carries out the entry's requested effects, now that the state is consistent. */
     private void settle() {
         if (effects.takeTimer()) {
             timers.schedule(effects.timerId(), cluster.time() + effects.timerDelayNs());
@@ -452,8 +446,8 @@ public final class PlacementClusteredService implements ClusteredService {
     }
 
     /**
-     * Asked for by the leader alone. A session that stays open because the leader changed just then
-     * ends with its peer.
+     * Closes the requested sessions, on the leader only. A session that stays open because of a
+     * leader change closes when its peer disconnects.
      */
     private void closeSessions() {
         final LongArrayList sessions = effects.sessionsToClose();
@@ -463,7 +457,7 @@ public final class PlacementClusteredService implements ClusteredService {
         for (int i = 0; i < sessions.size(); ) {
             final long sessionId = sessions.getLong(i);
             if (held.has(sessionId)) {
-                i++; // it has withdrawn its own key, and is still to hear that it did
+                i++; // keep the session open until its held response is sent
             } else {
                 sessions.removeAt(i);
                 if (cluster.getClientSession(sessionId) != null) {
@@ -494,8 +488,7 @@ public final class PlacementClusteredService implements ClusteredService {
         }
         counters.increment(ServiceCounters.Kind.INTERNAL_ERRORS);
         if (failure instanceof AeronException) {
-            // The container around the state machine is at its end: another node, or this one
-            // started again, applies the entry.
+            // Aeron failed, not the entry. Other nodes, or this node after a restart, can apply it.
             log.accept(
                     "the node stops at log position "
                             + cluster.logPosition()
@@ -522,7 +515,7 @@ public final class PlacementClusteredService implements ClusteredService {
         return new AgentTerminationException(failure);
     }
 
-    /** Counts, and logs what needs a person. */
+    /** Counts events, and logs those that need an operator's attention. */
     private final class Events implements ServiceEvents {
         @Override
         public void onUndecodable() {

@@ -5,16 +5,16 @@ import io.berth.wire.SessionCredentials;
 import java.nio.ByteBuffer;
 
 /**
- * What the log says of a session that has logged in. Nothing in it is secret.
+ * The identity of a logged-in session, as recorded in the Raft log. It contains no secret.
  *
- * @param ticketHash by which a new leader knows the session's peer.
- * @param nodeId of the member that the peer has proven to be, or {@link #NO_NODE}.
+ * @param ticketHash the hash by which a new leader recognises the session's peer.
+ * @param nodeId the member id that the peer has proven, or {@link #NO_NODE}.
  */
 public record Principal(PublicKey key, byte[] ticketHash, int nodeId) {
-    /** The peer is no member of the cluster. */
+    /** The node id of a peer that is not a cluster member. */
     public static final int NO_NODE = -1;
 
-    /** Tells it from the principal of an authenticator that Aeron's properties name. */
+    /** A magic number that distinguishes this encoding from a custom authenticator's. */
     private static final int MARK = 0xBE27_0001;
 
     private static final int LENGTH =
@@ -29,7 +29,7 @@ public record Principal(PublicKey key, byte[] ticketHash, int nodeId) {
                 .array();
     }
 
-    /** Null where the session has no key. */
+    /** Returns the decoded principal, or null if the session has no key. */
     static Principal decode(final byte[] encoded) {
         final ByteBuffer bytes = ByteBuffer.wrap(encoded);
         if (encoded.length != LENGTH || bytes.getInt() != MARK) {

@@ -3,9 +3,9 @@ package io.berth.cluster;
 import io.berth.placement.snapshot.SnapshotLoader;
 import org.agrona.DirectBuffer;
 
-/** Takes the records that are not the state machine's out of a snapshot, and hands on the rest. */
+/** Offers each snapshot record to the taker, and passes the rest to the next loader. */
 record RecordsBefore(Taker taker, SnapshotLoader next) implements SnapshotLoader {
-    /** Says whether it has taken a record. */
+    /** Returns true for a record that it has consumed. */
     interface Taker {
         boolean take(DirectBuffer buffer, int offset, int length);
     }

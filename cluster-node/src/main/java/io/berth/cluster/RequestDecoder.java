@@ -46,12 +46,12 @@ import io.berth.wire.InvokeFlags;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what clients and workers say. Nothing is allocated for the messages of the steady path. */
+/** Decodes the messages of clients and workers. The hot path does not allocate. */
 final class RequestDecoder extends IngressDecoder {
     private static final int MAX_RESYNC_REQUESTS = 64;
     private static final int MAX_EVENTS = 64;
 
-    /** In one chunk. */
+    /** The maximum number of slots in one chunk of a worker's report. */
     private static final int MAX_REPORT_SLOTS = 24;
 
     private final InvokeDecoder invokeDecoder = new InvokeDecoder();
@@ -70,7 +70,7 @@ final class RequestDecoder extends IngressDecoder {
         featureLevel(FeatureLevel.NEWEST);
     }
 
-    /** Takes the values that this level knows: a released node refuses all others. */
+    /** Restricts the accepted values to those of this feature level, as older nodes do. */
     void featureLevel(final int featureLevel) {
         knownFlags = InvokeFlags.known(featureLevel);
         newestKind = featureLevel < 2 ? WorkerEventKind.DRAINING : WorkerEventKind.RETIRING;

@@ -14,7 +14,7 @@ public final class ServiceCounters implements AutoCloseable {
     /** Type id of the first counter; the others follow in the order of {@link Kind}. */
     public static final int FIRST_TYPE_ID = 5001;
 
-    /** One counter each. */
+    /** The service's counters. */
     public enum Kind {
         DIGEST_POSITION("berth-digest-position"),
         DIGEST_ENTRIES("berth-digest-entries"),
@@ -28,15 +28,13 @@ public final class ServiceCounters implements AutoCloseable {
         CELL_INITIALISED("berth-cell-initialised"),
         ENTRIES("berth-entries"),
         SNAPSHOTS_TAKEN("berth-snapshots-taken"),
-        /**
-         * Log position of the newest entry that was left out (rule 32); 0: none since the start.
-         */
+        /** The log position of the last skipped entry (rule 32), or 0 if none since the start. */
         SKIPPED_POSITION("berth-skipped-position"),
-        /** Rolling digest before that entry. */
+        /** The rolling digest before the last skipped entry. */
         SKIPPED_DIGEST_BEFORE("berth-skipped-digest-before"),
-        /** Rolling digest after that entry. */
+        /** The rolling digest after the last skipped entry. */
         SKIPPED_DIGEST_AFTER("berth-skipped-digest-after"),
-        /** Entries left out since the start. */
+        /** The number of entries skipped since the node started. */
         SKIPPED_ENTRIES("berth-skipped-entries"),
         CELL_EPOCH("berth-cell-epoch"),
         PROVEN_BACK("berth-proven-back"),
@@ -45,34 +43,34 @@ public final class ServiceCounters implements AutoCloseable {
         ALLOCATED_BYTES("berth-allocated-bytes"),
         /** Garbage collections of this process. */
         COLLECTIONS("berth-collections"),
-        /** Bytes that the node may still write to its disk; -1: not known yet. */
+        /** The free disk space in bytes, or -1 before the first check. */
         DISK_FREE("berth-disk-free"),
-        /** 0: the disk has room, 1: an operator should make some, 2: clients hold calls back. */
+        /** 0 if disk space is ample, 1 if it is short, 2 if clients must pause their calls. */
         DISK_LEVEL("berth-disk-level"),
-        /** Of the state in the node's newest backup, in seconds since 1970; 0: it has none. */
+        /** The time of the newest backup's state in seconds since 1970, or 0 if there is none. */
         BACKUP_TIME("berth-backup-time"),
-        /** Seconds between two backups; 0: the node writes none. */
+        /** The seconds between backups, or 0 if backups are disabled. */
         BACKUP_INTERVAL("berth-backup-interval"),
         BACKUP_FAILURES("berth-backup-failures"),
-        /** What the cell decides by. */
+        /** The cluster's current feature level. */
         FEATURE_LEVEL("berth-feature-level"),
-        /** What it is to decide by from the next term on. */
+        /** The feature level that takes effect in the next leadership term. */
         NEXT_FEATURE_LEVEL("berth-next-feature-level"),
-        /** What this node could decide by. */
+        /** The highest feature level that this node supports. */
         NEWEST_FEATURE_LEVEL("berth-newest-feature-level"),
         /** Slots that bookings hold. */
         BOOKINGS_HELD("berth-bookings-held"),
-        /** Bookings that were running most of the time when their workers last told. */
+        /** The bookings that were mostly busy according to their workers' last reports. */
         BOOKINGS_RUNNING("berth-bookings-running"),
-        /** Runs under bookings that have ended, as far as their workers have told. */
+        /** The finished runs on booked slots that workers have reported. */
         BOOKED_RUNS("berth-booked-runs"),
-        /** 1: a session needs a key. */
+        /** 1 if sessions must log in with a key, otherwise 0. */
         KEYS_REQUIRED("berth-keys-required"),
-        /** Messages that the role or tenants of their key did not allow. */
+        /** The number of messages denied by their key's role or tenants. */
         NOT_ALLOWED("berth-not-allowed"),
-        /** 1: the data of the node is damaged. */
+        /** 1 if the node's data is damaged, otherwise 0. */
         DAMAGED("berth-damaged"),
-        /** Files of code that the node still has to fetch. */
+        /** The number of function code files that the node still has to fetch. */
         MISSING_CODE("berth-missing-code");
 
         private final String label;
@@ -107,10 +105,7 @@ public final class ServiceCounters implements AutoCloseable {
         counters.get(kind.ordinal()).setRelease(value);
     }
 
-    /**
-     * The position is written last, after the values that belong to it, and taken back before they
-     * change.
-     */
+    /** Publishes digests. The position is zeroed first and set last, to expose torn reads. */
     void digestMark(
             final long position,
             final long entries,
@@ -123,7 +118,7 @@ public final class ServiceCounters implements AutoCloseable {
         set(Kind.DIGEST_POSITION, position);
     }
 
-    /** The position is written last, as with a digest mark. */
+    /** Publishes a skipped entry, with the write order of {@link #digestMark}. */
     void skipped(final long position, final long digestBefore, final long digestAfter) {
         set(Kind.SKIPPED_POSITION, 0);
         set(Kind.SKIPPED_DIGEST_BEFORE, digestBefore);

@@ -15,11 +15,11 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * What other threads see of the service. They wait for it; it never waits for them, and copies
- * nothing unasked.
+ * Lets other threads query the service. Callers block, but the service never does, and it copies
+ * state only on request.
  */
 public final class ServiceWindow {
-    /** However many ask, the service makes no more copies than one in this time. */
+    /** How long an overview is cached, which limits the copying that callers can cause. */
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final long WAIT_MS = 1_000;
@@ -35,7 +35,7 @@ public final class ServiceWindow {
     private CellOverview last;
     private long lastNs = System.nanoTime() - FRESH_NS;
 
-    /** On the service's thread, between entries. */
+    /** Runs pending queries. Called on the service's thread between log entries. */
     void poll(
             final long logPosition, final CallJournal journal, final PlacementCertifier certifier) {
         service = Thread.currentThread();
@@ -50,12 +50,12 @@ public final class ServiceWindow {
         return trail;
     }
 
-    /** Returns recent digests of the state. Those of the same name are equal on all sound nodes. */
+    /** Returns recent state digests. Digests with the same name are equal on all healthy nodes. */
     public Map<String, Long> digests() throws IOException {
         return look(journal -> trail.copy());
     }
 
-    /** All workers that the log knows, as of now. */
+    /** Returns all workers known to the state machine. */
     public List<WorkerContact> workers() throws IOException {
         return answered(
                 (journal, certifier) ->
@@ -67,9 +67,7 @@ public final class ServiceWindow {
                                 .toList());
     }
 
-    /**
-     * @param copy runs on the service's thread: it is short, and gives no null.
-     */
+    /** Runs a query on the service's thread. The query must be quick and must not return null. */
     public <T> T look(final Function<CallJournal, T> copy) throws IOException {
         return answered((journal, certifier) -> copy.apply(journal));
     }
@@ -86,7 +84,7 @@ public final class ServiceWindow {
     private <T> T ask(
             final BiFunction<CallJournal, PlacementCertifier, T> copy, final long waitMs) {
         final CompletableFuture<T> answer = new CompletableFuture<>();
-        // So it is skipped when nobody waits any more, and what it throws goes to the asker.
+        // completeAsync skips the query after a timeout and passes its exceptions to the caller.
         questions.add(
                 (journal, certifier) ->
                         answer.completeAsync(() -> copy.apply(journal, certifier), Runnable::run));
@@ -94,19 +92,17 @@ public final class ServiceWindow {
         return answer.completeOnTimeout(null, waitMs, TimeUnit.MILLISECONDS).join();
     }
 
-    /** Up to where the log is applied; -1: the service has not begun. */
+    /** Returns the applied log position, or -1 before the service has started. */
     public long position() {
         return position;
     }
 
-    /** For how long the service has stood still; 0 before it has begun. */
+    /** Returns the time since the service's last duty cycle, or 0 before it has started. */
     public long stillNs() {
         return position < 0 ? 0 : System.nanoTime() - workedNs;
     }
 
-    /**
-     * @return null: the service has not begun, or had no time within a second.
-     */
+    /** Returns an overview, or null if the service has not started or took over a second. */
     public synchronized CellOverview overview() {
         if (position >= 0 && System.nanoTime() - lastNs >= FRESH_NS) {
             last = ask((journal, certifier) -> journal.overview(), WAIT_MS);

@@ -1,9 +1,6 @@
 package io.berth.cluster;
 
-/**
- * How many sessions a node gives to callers and how many to others, and how many are open. Safe
- * from any thread.
- */
+/** A node's session limits and its counts of open sessions. Thread-safe. */
 public final class SessionLimits {
     private static final int LEAST_KEPT = 4;
     private static final int LEAST_RESERVED = 16;
@@ -16,9 +13,7 @@ public final class SessionLimits {
     private volatile long newest;
     private volatile boolean isTakenOver;
 
-    /**
-     * @param forCallers while so many are open, a caller gets only a {@link #reserved} session.
-     */
+    /** Once {@code forCallers} sessions are open, callers get only {@link #reserved} sessions. */
     public SessionLimits(final int forCallers) {
         this.forCallers = forCallers;
     }
@@ -27,38 +22,37 @@ public final class SessionLimits {
         return forCallers;
     }
 
-    /** With those that are kept for workers and operators. */
+    /** Returns the callers' limit plus the sessions set aside for workers and operators. */
     public int most() {
         return forCallers + LEAST_KEPT + forCallers / SHARE_KEPT;
     }
 
-    /** Returns how many sessions callers and operators get however many workers there are. */
+    /** Returns the sessions guaranteed to callers and operators, however many workers connect. */
     public int reserved() {
         return Math.min(forCallers, LEAST_RESERVED + forCallers / SHARE_KEPT);
     }
 
-    /** Returns the number of sessions that is never exceeded. The last few are for operators. */
+    /** Returns the hard limit on sessions. The last few are reserved for operators. */
     public int ceiling() {
         return most() + reserved() + LEAST_KEPT;
     }
 
-    /** Returns how many open sessions have shown by their messages that they are workers. */
+    /** Returns how many open sessions have sent worker messages. */
     public int workers() {
         return workers;
     }
 
-    /** Returns how many open sessions have shown that they are callers or operators. */
+    /** Returns how many open sessions have sent caller or operator messages. */
     public int clients() {
         return clients;
     }
 
-    /** The service calls this when the use of a session becomes known, or a session closes. */
     public void setUses(final int workerSessions, final int clientSessions) {
         workers = workerSessions;
         clients = clientSessions;
     }
 
-    /** Returns whether the service leads, and so has opened a publication to each session. */
+    /** Returns whether the service is the leader and has opened a publication to each session. */
     public boolean isTakenOver() {
         return isTakenOver;
     }
@@ -67,17 +61,16 @@ public final class SessionLimits {
         isTakenOver = takenOver;
     }
 
-    /** Sessions that the log has opened and not closed. */
+    /** Returns the number of sessions that are open according to the Raft log. */
     public int open() {
         return open;
     }
 
-    /** The highest id of a session that the log has opened; ids only grow. */
+    /** Returns the highest session id opened so far. Session ids only increase. */
     public long newest() {
         return newest;
     }
 
-    /** The service does so when the log says it. */
     public void set(final int openSessions, final long newestSession) {
         newest = newestSession;
         open = openSessions;

@@ -7,14 +7,14 @@ import io.berth.wire.PublicKey;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What an open session may do. It follows from its logged principal and the keys in force alone, so
- * it is the same on every node and after a snapshot.
+ * The rights of an open session. They depend only on its logged principal and the current keys, so
+ * they are the same on every node and after loading a snapshot.
  *
- * @param key null: the session has none.
- * @param grant null: the cell does not know the key.
- * @param isShut whether it may do nothing, and is to be closed.
- * @param hash to which a client id is bound: the same for all keys of a holder while its rights
- *     stay, and 0 for all who may do everything.
+ * @param key the session's key, or null if it has none.
+ * @param grant the key's grant, or null if the cluster does not know the key.
+ * @param isShut whether the session has no rights and must be closed.
+ * @param hash the value to which client ids are bound. It survives key rotation but not a change of
+ *     rights, and is 0 for sessions with full rights.
  */
 record SessionRights(byte[] principal, PublicKey key, Grant grant, boolean isShut, long hash) {
     private static final long FNV_OFFSET = 0xCBF29CE484222325L;
@@ -47,7 +47,7 @@ record SessionRights(byte[] principal, PublicKey key, Grant grant, boolean isShu
                         .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** 64-bit FNV-1a; 0 for no bytes alone. */
+    /** Returns the 64-bit FNV-1a hash, with 0 reserved for empty input. */
     private static long hash(final byte[] bytes) {
         if (bytes.length == 0) {
             return 0;

@@ -19,15 +19,15 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Who holds the sessions, for operators who ask how the cell is. What a session is for, its
- * messages tell. No part of the state: no decision depends on it. One thread, the service's.
+ * Tracks each session's host and purpose for the status query. The purpose is inferred from the
+ * session's messages. No replicated decision depends on this. Runs on the service's thread.
  */
 final class SessionRoster {
     private static final int MAX_HOSTS = 12;
     private static final Pattern HOST =
             Pattern.compile("[?|]endpoint=([0-9A-Za-z.:%\\[\\]_-]{1,64}):\\d+(\\||$)");
 
-    /** By the numbers of the messages. */
+    /** A session's purpose, derived from the template ids of its messages. */
     private enum Use {
         UNKNOWN,
         CALLS,
@@ -36,7 +36,7 @@ final class SessionRoster {
 
         static Use of(final int templateId) {
             if (templateId == PeerVersionDecoder.TEMPLATE_ID) {
-                return UNKNOWN; // everybody says it
+                return UNKNOWN; // every kind of peer sends this message
             }
             if (templateId < 20) {
                 return CALLS;
@@ -83,9 +83,6 @@ final class SessionRoster {
         term = newTerm;
     }
 
-    /**
-     * @param responseChannel where its answers go.
-     */
     void onSessionOpen(final long sessionId, final String responseChannel) {
         final Matcher endpoint = HOST.matcher(responseChannel);
         sessions.put(sessionId, new Session(endpoint.find() ? endpoint.group(1) : "?"));
@@ -101,7 +98,6 @@ final class SessionRoster {
         limits.set(sessions.size(), newest);
     }
 
-    /** Called with each message of a session, before it is applied. */
     void onMessage(
             final long sessionId, final DirectBuffer message, final int offset, final int length) {
         final Session session = sessions.get(sessionId);
@@ -130,7 +126,7 @@ final class SessionRoster {
         session.use = use;
     }
 
-    /** Before the StatusReply, which ends the answer. */
+    /** Sends the session counts by host. This must precede the StatusReply. */
     private void tell(final long sessionId, final long correlationId) {
         final Map<String, int[]> usesOfHosts = new TreeMap<>();
         for (final Session session : sessions.values()) {

@@ -10,19 +10,16 @@ import io.berth.placement.snapshot.SnapshotLoader;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Feeds a recorded snapshot to the state machine; refuses one that ends before its last record. */
+/** Feeds a recorded snapshot to the state machine. */
 final class SnapshotLoaderAdapter {
     private static final int FRAGMENT_LIMIT = 64;
 
-    /** Far above what is ever written, so that a later version may write longer ones. */
+    /** The record length limit. It is generous so that later versions can write longer records. */
     private static final int MAX_RECORD_LENGTH = 1 << 20;
 
     private SnapshotLoaderAdapter() {}
 
-    /**
-     * @throws ClusterException when the snapshot is truncated or has records after its end; the
-     *     node must not start.
-     */
+    /** Throws if the snapshot is truncated or has trailing records, so the node does not start. */
     static void load(
             final Image image, final SnapshotLoader loader, final IdleStrategy idleStrategy) {
         final ImageFragmentAssembler assembler =
@@ -44,10 +41,7 @@ final class SnapshotLoaderAdapter {
         }
     }
 
-    /**
-     * Refuses a record that never ends before it is put together: what a recording may make us keep
-     * of one record is bounded.
-     */
+    /** Rejects an oversized record during reassembly, to bound the memory that it can take. */
     static final class RecordBound implements FragmentHandler {
         private final FragmentHandler assembler;
         private long partLength;

@@ -9,8 +9,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Offers snapshot records to the archive until each is taken. Fails, so that the snapshot does not
- * count, when the publication is closed or nothing moves for {@link #STALL_TIMEOUT_NS}.
+ * Writes snapshot records to the archive, retrying on back pressure. Throws, which discards the
+ * snapshot, if the publication closes or stalls for {@link #STALL_TIMEOUT_NS}.
  */
 final class SnapshotPublisher implements SnapshotSink {
     static final long STALL_TIMEOUT_NS = 30_000_000_000L;
@@ -19,9 +19,7 @@ final class SnapshotPublisher implements SnapshotSink {
     private final IdleStrategy idleStrategy;
     private final NanoClock clock;
 
-    /**
-     * @param clock measures the wait only; nothing of it reaches the state.
-     */
+    /** The clock only limits the wait and does not affect the replicated state. */
     SnapshotPublisher(
             final ExclusivePublication publication,
             final IdleStrategy idleStrategy,

@@ -15,9 +15,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The storage policy of the log, of its snapshots and of who asks for it. No part of the state
- * machine, as no decision depends on it: nodes that do not know SetStoragePolicy come to the same
- * state. One thread, the service's.
+ * Sets, saves and reports the storage policy. It is kept outside the state machine, so nodes that
+ * do not know SetStoragePolicy reach the same state. Runs on the service's thread.
  */
 final class StoragePolicyAdapter {
     private final NodeStorage storage;
@@ -33,25 +32,18 @@ final class StoragePolicyAdapter {
         this.publisher = publisher;
     }
 
-    /**
-     * At the first level nothing is set, nor shown: released nodes could not load its snapshots.
-     */
+    /** Sets the level. Level 1 disables the policy, as older nodes could not load its record. */
     void featureLevel(final int inForce) {
         featureLevel = inForce;
     }
 
-    /**
-     * Called with each message of a session, before the state machine.
-     *
-     * @return whether it was a SetStoragePolicy: to the state machine it is undecodable, as it is
-     *     to nodes that do not know it.
-     */
+    /** Inspects a message before the state machine, and returns true if it was SetStoragePolicy. */
     boolean onMessage(
             final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         if (featureLevel > FeatureLevel.FIRST
                 && is(DescribePolicyDecoder.TEMPLATE_ID, buffer, offset, length)) {
             describe.wrapAndApplyHeader(buffer, offset, header);
-            // Before the PolicyReply, which ends the answer.
+            // The storage policy must precede the PolicyReply, which completes the response.
             publisher.storagePolicy(sessionId, describe.correlationId(), storage.policy());
         }
         if (!is(SetStoragePolicyDecoder.TEMPLATE_ID, buffer, offset, length)) {
@@ -75,10 +67,7 @@ final class StoragePolicyAdapter {
                 : RejectReason.NONE;
     }
 
-    /**
-     * Puts the message that would set the policy before the records of the state machine, unless it
-     * is the default.
-     */
+    /** Writes a non-default policy to a snapshot, as a SetStoragePolicy message. */
     void save(final SnapshotSink sink) {
         final StoragePolicy policy = storage.policy();
         if (!policy.equals(StoragePolicy.DEFAULT)) {
@@ -97,7 +86,7 @@ final class StoragePolicyAdapter {
         }
     }
 
-    /** Takes its own record out of a snapshot and hands on the rest. */
+    /** Returns a loader that consumes the policy's record and forwards all other records. */
     SnapshotLoader before(final SnapshotLoader loader) {
         return new RecordsBefore(
                 (buffer, offset, length) -> {

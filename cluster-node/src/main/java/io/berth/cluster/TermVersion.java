@@ -4,10 +4,9 @@ import io.berth.placement.state.FeatureLevel;
 import org.agrona.SemanticVersion;
 
 /**
- * What the first entry of a term says of its leader, in what Aeron calls the version of the
- * application. The major number is the feature level less one, so that a node that does not know
- * the level is stopped by Aeron; the patch number is the cell epoch that a restored state waits for
- * (rule 2), 0 for none.
+ * Encodes data in Aeron's application version, which the first entry of a term carries. The major
+ * number is the feature level minus one, so Aeron stops a node that lacks the level. The patch
+ * number is the cluster epoch that a restored state waits for (rule 2), or 0.
  */
 public final class TermVersion {
     private static final int MINOR = 1;
@@ -27,8 +26,8 @@ public final class TermVersion {
     }
 
     /**
-     * Stands for {@link SemanticVersion#major} where Aeron compares two versions: all levels that
-     * this version can decide by are alike.
+     * Replaces {@link SemanticVersion#major} in Aeron's version check. Returns 0 for every feature
+     * level that this release supports, so that they compare as compatible.
      */
     public static int major(final int termVersion) {
         return featureLevel(termVersion) <= FeatureLevel.NEWEST

@@ -4,13 +4,9 @@ import io.berth.placement.view.CellDirectory;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 
-/**
- * A worker, and how this node proves itself there.
- *
- * @param key that certifies its placements, null: this node has none.
- */
+/** A worker and the key that signs its placements, which is null if this node has none. */
 public record WorkerContact(CellDirectory.Worker worker, KeyFile.Entry key) {
-    /** {@code host:port} of its control service. */
+    /** Returns the {@code host:port} of the worker's control service. */
     public String address() {
         final String endpoint = worker.endpoint();
         final int start = endpoint.lastIndexOf(':') + 1;

@@ -12,9 +12,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tells a worker, before its Hello, whether it has the key that the leader certifies with: one
- * without would draw calls and refuse each. No part of the state: key files may differ between
- * nodes. One thread, the service's.
+ * Tells a worker, before its Hello, whether it has the leader's signing key. A worker without that
+ * key would receive calls and reject them all. Key files may differ between nodes, so the result is
+ * not replicated. Runs on the service's thread.
  */
 final class WorkerKeyCheck {
     private static final int MAX_TOLD = 1_024;
@@ -32,7 +32,7 @@ final class WorkerKeyCheck {
                             [MessageHeaderEncoder.ENCODED_LENGTH
                                     + WorkerKeyAnswerEncoder.BLOCK_LENGTH]);
 
-    /** What was said of workers that were refused: they ask again and again. */
+    /** The last finding logged for each rejected worker, so that its retries are not logged. */
     private final Map<String, KeyFinding> told = new HashMap<>();
 
     WorkerKeyCheck(
@@ -44,9 +44,7 @@ final class WorkerKeyCheck {
         this.log = log;
     }
 
-    /**
-     * @param message a WorkerKeys whose structure is sound.
-     */
+    /** Handles a WorkerKeys message, which must have passed the structure check. */
     void onWorkerKeys(final long sessionId, final DirectBuffer message, final int offset) {
         if (!sessions.isLeader() || !sessions.isOpen(sessionId)) {
             return;
@@ -67,7 +65,7 @@ final class WorkerKeyCheck {
                         : certifier.find(worker, keys.nonce(), proofs);
         tell(worker, finding);
         answer.wrapAndApplyHeader(buffer, 0, header).nonce(keys.nonce()).finding(finding);
-        // One that does not go is asked for again.
+        // If the offer fails, the worker asks again.
         sessions.offer(sessionId, buffer, 0, buffer.capacity());
     }
 

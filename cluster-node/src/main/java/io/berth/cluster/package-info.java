@@ -1,5 +1,5 @@
 /**
- * The clustered service around the placement state machine: it decodes log entries, calls the state
- * machine, encodes what it says, and owns everything impure (counters, egress, timers, snapshots).
+ * The clustered service around the placement state machine. It decodes log entries, encodes the
+ * output, and owns all side effects (counters, egress, timers, snapshots).
  */
 package io.berth.cluster;
