@@ -69,14 +69,13 @@ import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * One balancer node in one process: media driver, archive, consensus module and the placement
- * service. The main class takes the path of a properties file and ends with an exit code of {@link
- * NodeLauncher}.
+ * A balancer node: media driver, archive, consensus module and placement service in one process.
+ * {@link #main} takes the path of a properties file.
  */
 public final class BerthNode implements AutoCloseable {
     private static final boolean FOLLOWS_LEVELS = TermVersionCheck.install();
 
-    /** Longest frame, in bytes: fits a network with an MTU of 1500, or tunnels in one. */
+    /** The maximum frame length in bytes. It fits an MTU of 1500, with space for tunnel headers. */
     static final int MTU_LENGTH = 1408;
 
     private final Context ctx;
@@ -97,9 +96,9 @@ public final class BerthNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node and returns when all its parts run; it may not have a leader yet.
+     * Starts a node and returns once all components run, possibly before a leader is elected.
      *
-     * @throws NodeStartException when it can't start for a known reason.
+     * @throws NodeStartException if the node cannot start for a known reason.
      */
     public static BerthNode launch(final Context context) {
         context.conclude();
@@ -134,10 +133,7 @@ public final class BerthNode implements AutoCloseable {
         return ctx;
     }
 
-    /**
-     * Ends the node so that another one leads within half a second; bounded by the timeouts of its
-     * parts.
-     */
+    /** Stops the node. If it was the leader, another node takes over within half a second. */
     @Override
     public void close() {
         CloseHelper.quietCloseAll(
@@ -152,15 +148,12 @@ public final class BerthNode implements AutoCloseable {
         driverDirectory.close();
     }
 
-    /** Starts the node of a properties file; see {@link NodeLauncher} for the exit codes. */
+    /** Runs a node from a properties file. See {@link NodeLauncher} for the exit codes. */
     public static void main(final String[] args) {
         System.exit(new NodeLauncher(System.out, System.err).runUntilSignalled(args));
     }
 
-    /**
-     * What a node is made of. Set, then {@link #conclude()}; the contexts of the parts can be had
-     * after that.
-     */
+    /** A node's settings and dependencies. Component contexts require {@link #conclude()}. */
     public static final class Context {
         private static final int DATA_HEADER_LENGTH = 32;
         private static final int SESSION_HEADER_LENGTH = 32;
@@ -211,20 +204,14 @@ public final class BerthNode implements AutoCloseable {
             return this;
         }
 
-        /**
-         * Replaces the service that the log is applied to; for benchmarks. Such a node has no cell
-         * to initialise.
-         */
+        /** Replaces the clustered service, for benchmarks. Disables cluster initialisation. */
         public Context service(final Supplier<ClusteredService> service) {
             this.service = service;
             keepsStorage = false;
             return initialiseCell(false);
         }
 
-        /**
-         * Takes one line for each thing that an operator should know. Must not throw. Called from
-         * any thread.
-         */
+        /** Sets the sink for process log lines. It must be thread-safe and must not throw. */
         public Context log(final Consumer<String> log) {
             this.log = log;
             return this;
@@ -234,16 +221,13 @@ public final class BerthNode implements AutoCloseable {
             return log;
         }
 
-        /**
-         * Run when a part of the node ends unasked; the process should end then. Called from any
-         * thread.
-         */
+        /** Sets the hook that any thread runs when a component stops unexpectedly. */
         public Context terminationHook(final Runnable terminationHook) {
             this.terminationHook = terminationHook;
             return this;
         }
 
-        /** Sets what runs when the node has to start again to repair itself; by default it ends. */
+        /** Sets the hook that restarts the node for a repair. The default is termination. */
         public Context restartHook(final Runnable hook) {
             restartHook = hook;
             return this;
@@ -253,7 +237,7 @@ public final class BerthNode implements AutoCloseable {
             return restartHook;
         }
 
-        /** Says that {@link NodeRejoin} has already checked the data. */
+        /** Skips recovery, because {@link NodeRejoin} has already checked the data. */
         Context recovered() {
             isRecovered = true;
             return this;
@@ -279,10 +263,7 @@ public final class BerthNode implements AutoCloseable {
             return terminationHook;
         }
 
-        /**
-         * Whether this node, when it leads a cell without settings, logs those of its
-         * configuration.
-         */
+        /** Sets whether this node, as leader, initialises a new cluster with its settings. */
         public Context initialiseCell(final boolean initialiseCell) {
             this.initialiseCell = initialiseCell;
             return this;
@@ -292,7 +273,7 @@ public final class BerthNode implements AutoCloseable {
             return initialiseCell;
         }
 
-        /** Whether the node takes care of its disk by itself. */
+        /** Sets whether the node manages snapshots and disk space automatically. */
         public Context keepsStorage(final boolean keepsStorage) {
             this.keepsStorage = keepsStorage;
             return this;
@@ -302,7 +283,7 @@ public final class BerthNode implements AutoCloseable {
             return keepsStorage;
         }
 
-        /** How long a node leads before it has snapshots taken: until peers are back, code warm. */
+        /** Sets how long a new leader delays snapshots, while peers return and the JIT warms up. */
         public Context snapshotPauseNs(final long snapshotPauseNs) {
             this.snapshotPauseNs = snapshotPauseNs;
             return this;
@@ -312,7 +293,6 @@ public final class BerthNode implements AutoCloseable {
             return snapshotPauseNs;
         }
 
-        /** Whom the node lets in. */
         public synchronized NodeAccess access() {
             if (access == null) {
                 access = new NodeAccess(configuration, log);
@@ -324,7 +304,7 @@ public final class BerthNode implements AutoCloseable {
             return storage;
         }
 
-        /** Given by whoever has taken it already; unset: taken at the launch. */
+        /** Supplies an already locked driver directory. Otherwise the launch locks it. */
         Context driverDirectory(final DriverDirectory driverDirectory) {
             this.driverDirectory = driverDirectory;
             return this;
@@ -336,7 +316,7 @@ public final class BerthNode implements AutoCloseable {
                     : driverDirectory;
         }
 
-        /** Validates what only holds between values, and derives the rest. */
+        /** Validates the constraints between settings and creates the derived objects. */
         public void conclude() {
             if (concluded) {
                 throw new IllegalStateException("a node context can be used only once");
@@ -346,7 +326,7 @@ public final class BerthNode implements AutoCloseable {
             if (IMAGE_LIVENESS_NS <= 2 * heartbeatTimeoutNs
                     || ConsensusContexts.STARTUP_CANVASS_NS < 2 * heartbeatTimeoutNs) {
                 throw NodeStartException.badConfiguration(
-                        "berth.failover.heartbeat.timeout is above what the transport allows");
+                        "berth.failover.heartbeat.timeout exceeds the transport's limit");
             }
             final int largestEgress = MTU_LENGTH - DATA_HEADER_LENGTH - SESSION_HEADER_LENGTH;
             if (Outbox.MAX_MESSAGE_LENGTH > largestEgress
@@ -366,22 +346,22 @@ public final class BerthNode implements AutoCloseable {
             version = new LoggedVersion(configuration.nodeDir());
             if (!FOLLOWS_LEVELS) {
                 log.accept(
-                        "Aeron Cluster was in use before in this process: the node will exit when"
+                        "Aeron Cluster was already loaded in this process: the node will exit when"
                                 + " the cluster's feature level changes and must then be restarted");
             }
         }
 
-        /** How the threads of profile {@code dev} wait; closed by who runs them. */
+        /** Returns the idle strategies of profile {@code dev}, or null. The runtime closes them. */
         public NodeWaits waits() {
             return waits;
         }
 
-        /** Has to be polled on the thread of the media driver's sender. */
+        /** Returns the repeater, which must be polled on the media driver's sender thread. */
         public SetupRepeater setupRepeater() {
             return setupRepeater;
         }
 
-        /** Of the placement service, once that is made. */
+        /** Returns the placement service's window, or null before the service is created. */
         public ServiceWindow window() {
             return window;
         }
@@ -390,7 +370,7 @@ public final class BerthNode implements AutoCloseable {
             return errorHandler;
         }
 
-        /** Of a thread that messages pass. */
+        /** Returns an idle strategy for a thread on the message path. */
         IdleStrategy newIdleStrategy() {
             return waits == null ? new BusySpinIdleStrategy() : waits.ofService();
         }
@@ -464,10 +444,7 @@ public final class BerthNode implements AutoCloseable {
             terminationHook.run();
         }
 
-        /**
-         * A consensus module that shares its thread with the driver must run the driver while it
-         * waits for it.
-         */
+        /** Configures a consensus module that shares the driver's thread and runs it when idle. */
         ConsensusModule.Context invokedConsensusContext(
                 final Aeron aeron,
                 final AgentInvoker archiveInvoker,
@@ -488,7 +465,7 @@ public final class BerthNode implements AutoCloseable {
                     .idleStrategySupplier(() -> idleStrategy);
         }
 
-        /** Of a client on the thread that runs the driver. */
+        /** Configures an Aeron client that shares the driver's thread. */
         public Aeron.Context invokedAeronContext(final AgentInvoker driverInvoker) {
             return DriverSetup.newClientContext(configuration.aeronDir().toString())
                     .driverAgentInvoker(driverInvoker)
@@ -499,10 +476,10 @@ public final class BerthNode implements AutoCloseable {
         }
 
         /**
-         * As the container would make it, but for how it waits for the driver: it would yield, and
-         * a new leader's service waits for a publication for each session, on a processor that
-         * driver and consensus module may need. In profile {@code dev} the service's thread runs
-         * the client as well: a thread of its own would look every 16 ms.
+         * Configures the service's Aeron client to park, not yield, while it waits for the driver:
+         * a new leader waits once per session, on a CPU that the driver may need. In profile {@code
+         * dev} the service's thread runs the client, as a separate thread would poll only every 16
+         * ms.
          */
         Aeron.Context serviceAeronContext() {
             return DriverSetup.newClientContext(configuration.aeronDir().toString())
@@ -571,9 +548,7 @@ public final class BerthNode implements AutoCloseable {
             }
         }
 
-        /**
-         * Made here, because consensus module and container would both make them at the same time.
-         */
+        /** Creates the directories, which the consensus module and container would race for. */
         public void makeDirectories() {
             IoUtil.ensureDirectoryExists(clusterDir(), "cluster directory");
             IoUtil.ensureDirectoryExists(marksDir, "mark file directory");

@@ -6,10 +6,7 @@ import io.berth.placement.state.CellSettings;
 import io.berth.wire.PayloadLimits;
 import java.security.SecureRandom;
 
-/**
- * Reads the settings that the first start of a cell logs (rule 33); later starts use what the log
- * says.
- */
+/** Reads a new cluster's initial settings (rule 33). Later starts use those in the Raft log. */
 final class CellConfiguration {
     static final String PREFIX = "berth.cell.";
     private static final long MS = 1_000_000L;

@@ -13,10 +13,9 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Puts the settings of the configuration into the log of a cell that has none: while this node
- * leads and its state says "not initialised" it sends InitialiseCell as an ordinary client through
- * the node's own driver. Only the first one counts (rule 33), so several leaders in turn do no
- * harm. Ends by itself once the state has settings.
+ * Initialises a new cluster with the configured settings. While this node leads an uninitialised
+ * cluster, it sends InitialiseCell as an ordinary client. Only the first such message takes effect
+ * (rule 33), so leader changes are harmless. The thread exits once the cluster is initialised.
  */
 final class CellInitialiser implements AutoCloseable {
     private static final long POLL_MS = 50;
@@ -59,10 +58,7 @@ final class CellInitialiser implements AutoCloseable {
         }
     }
 
-    /**
-     * Stays connected until the state has settings, this node leads no longer, or the connection
-     * fails.
-     */
+    /** Resends the settings until they are applied, leadership is lost or the connection fails. */
     private void initialise(final NodeOperations operations) {
         AeronCluster client = null;
         try {
@@ -84,15 +80,14 @@ final class CellInitialiser implements AutoCloseable {
                 sinceSentMs += POLL_MS;
             }
         } catch (final RuntimeException ignored) {
-            // An election or a full session table: tried again for as long as the cell has no
-            // settings.
+            // An election or a full session table caused this. The caller retries.
             thread.pause(RESEND_MS);
         } finally {
             CloseHelper.quietClose(client);
         }
     }
 
-    /** The keys come first: a cell that is to begin with them is never open. */
+    /** Sends any operator key before the settings, so that the cluster is never unprotected. */
     private boolean offer(final AeronCluster client) {
         final Grant operator = configuration.access().firstOperator();
         if (operator != null) {

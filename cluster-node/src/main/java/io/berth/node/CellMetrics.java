@@ -8,11 +8,11 @@ import io.berth.wire.CpuLoad;
 import java.util.Arrays;
 import java.util.Map;
 
-/** A {@link CellOverview} as metrics. The sum of each over all nodes is that of the cell. */
+/** Converts a {@link CellOverview} to metrics. Sum them over all nodes for cluster totals. */
 final class CellMetrics {
     private CellMetrics() {}
 
-    /** What happened while this node led. */
+    /** Adds the counts of events that occurred while this node was the leader. */
     static void addCounts(final Samples samples, final CellOverview cell) {
         samples.addEach(
                 "berth_calls_placed_total", "Calls placed in a sandbox", "kind", cell.placements());
@@ -51,7 +51,7 @@ final class CellMetrics {
         }
     }
 
-    /** What there is now; told by the leader alone. */
+    /** Adds the gauges of the current state. Only the leader reports them. */
     static void addState(final Samples samples, final CellOverview cell) {
         samples.add("berth_calls_queued", "Queued calls", cell.queued());
         samples.add(
@@ -111,7 +111,7 @@ final class CellMetrics {
         }
     }
 
-    /** The load of the workers; only the leader reports it. */
+    /** Adds the load of the workers. Only the leader reports it. */
     static void addLoad(final Samples samples, final CellOverview cell) {
         final CellOverview.FleetLoad fleet = cell.load();
         samples.addEach(

@@ -3,19 +3,11 @@ package io.berth.node;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Closes what may hang in its close, and has something done about it then: a process whose close
- * hangs after a part of it has died does nothing and holds its locks.
- */
+/** Detects a shutdown that hangs, which would leave a dead process holding its locks. */
 final class CloseGuard {
     private CloseGuard() {}
 
-    /**
-     * Closes it and returns when that is done.
-     *
-     * @param limitMs how long it may take, in milliseconds.
-     * @param onHang run once, on a thread of its own, when it takes longer.
-     */
+    /** Runs {@code closing}, and runs {@code onHang} on another thread if it exceeds the limit. */
     static void close(final Runnable closing, final long limitMs, final Runnable onHang) {
         final CountDownLatch closed = new CountDownLatch(1);
         final Thread watchdog =

@@ -7,7 +7,7 @@ import io.berth.transport.ProcessClock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The settings of a node's consensus module. */
+/** Configures a node's consensus module. */
 final class ConsensusContexts {
     static final long STARTUP_CANVASS_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long TERMINATION_NS = TimeUnit.SECONDS.toNanos(2);
@@ -55,9 +55,9 @@ final class ConsensusContexts {
     }
 
     /**
-     * What is named here overrides what a peer asks for its answers. No address of this node may be
-     * among it: the channel goes into the log, and the next leader uses it as it is. The interface
-     * is any, lest a peer names a host there that has to be resolved.
+     * Returns the parameters that override a peer's response channel. They must not include this
+     * node's address, because the next leader reuses the logged channel. The wildcard interface
+     * keeps a peer from naming a host there that would need resolving.
      */
     private static String egressChannel(final NodeConfiguration configuration) {
         return "aeron:udp?interface=0.0.0.0/0|linger=500ms|mtu="

@@ -13,8 +13,8 @@ import java.util.Properties;
 import java.util.function.Consumer;
 
 /**
- * A file in the directory of a node that says at which entry it stopped last (rule 32), for who
- * compares the nodes. The node itself decides nothing by it.
+ * A file that records the entry at which the node last stopped (rule 32), so that operators can
+ * compare nodes. It does not affect the node's behaviour.
  */
 public final class FailedEntryFile {
     private static final String NAME = "failed-entry";
@@ -22,14 +22,11 @@ public final class FailedEntryFile {
 
     private final Path file;
 
-    /**
-     * @param nodeDir value of berth.node.dir.
-     */
     public FailedEntryFile(final Path nodeDir) {
         file = nodeDir.resolve(NAME);
     }
 
-    /** Writes it, in place of what was there. A failure to write is said and nothing more. */
+    /** Replaces the file. A write failure is only logged. */
     void write(final FailedEntry failed, final Consumer<String> log) {
         final Properties properties = new Properties();
         properties.setProperty("position", Long.toString(failed.position()));
@@ -45,14 +42,11 @@ public final class FailedEntryFile {
         }
     }
 
-    /** Forgets it, once it is dealt with. */
     public void remove() throws IOException {
         Files.deleteIfExists(file);
     }
 
-    /**
-     * @return what the file says; empty where there is none, or it can't be read.
-     */
+    /** Returns the recorded entry, or empty if the file is missing or unreadable. */
     public Optional<FailedEntry> read() {
         final Properties properties = new Properties();
         try (Reader reader = Files.newBufferedReader(file)) {

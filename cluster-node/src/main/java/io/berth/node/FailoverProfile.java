@@ -1,8 +1,8 @@
 package io.berth.node;
 
 /**
- * How soon a dead leader is noticed and replaced, in milliseconds (docs/decisions/0013). A pause
- * longer than the heartbeat timeout costs an election that nobody needed.
+ * Presets for how quickly a dead leader is replaced, in milliseconds (docs/decisions/0013). A pause
+ * longer than the heartbeat timeout causes a needless election.
  */
 public enum FailoverProfile {
     /** A new leader within about 0.7 s of a SIGKILL. */

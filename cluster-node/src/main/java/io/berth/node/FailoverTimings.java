@@ -5,14 +5,12 @@ import io.berth.config.ProcessProperties;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How soon a dead leader is noticed and replaced: a {@link FailoverProfile}, or single values of it
- * set by hand. In nanoseconds.
+ * The failover timings: a {@link FailoverProfile} with optional overrides.
  *
- * @param heartbeatIntervalNs a leader with nothing else to send says so often that it is there.
- * @param heartbeatTimeoutNs a follower that hears nothing for so long begins an election.
- * @param electionTimeoutNs how long a candidate waits for votes that do not come, as that of a dead
- *     node.
- * @param statusIntervalNs how often nodes tell each other their state during an election.
+ * @param heartbeatIntervalNs how often an idle leader sends a heartbeat.
+ * @param heartbeatTimeoutNs how long a follower tolerates silence before it starts an election.
+ * @param electionTimeoutNs how long a candidate waits for missing votes.
+ * @param statusIntervalNs how often nodes exchange their state during an election.
  */
 public record FailoverTimings(
         long heartbeatIntervalNs,
@@ -21,9 +19,6 @@ public record FailoverTimings(
         long statusIntervalNs) {
     private static final int LEAST_HEARTBEATS = 3;
 
-    /**
-     * @throws ConfigurationException with one line that names the key and what is allowed.
-     */
     static FailoverTimings read(final ProcessProperties properties, final FailoverProfile profile) {
         final FailoverTimings timings =
                 new FailoverTimings(
@@ -55,7 +50,6 @@ public record FailoverTimings(
         return timings;
     }
 
-    /** The values of a profile. */
     public static FailoverTimings of(final FailoverProfile profile) {
         return new FailoverTimings(
                 ms(profile.heartbeatIntervalMs),

@@ -9,11 +9,8 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * A media driver and an archive that take turns on one thread.
- *
- * <p>An archive that is given the driver runs it three times in each turn of its own. Each run asks
- * the kernel twice for datagrams, and most turns find none. Here the driver runs once, before the
- * archive.
+ * Runs the media driver and the archive on one thread. Aeron's archive would run the driver three
+ * times per duty cycle, at two system calls each. This class runs it once.
  */
 final class InvokedArchive implements Agent, AutoCloseable {
     private final AgentInvoker driver;
@@ -27,9 +24,7 @@ final class InvokedArchive implements Agent, AutoCloseable {
         invoker = new AgentInvoker(ctx.errorHandler(), null, this);
     }
 
-    /**
-     * @param driver is run by the archive's own client, too, where that waits for an answer.
-     */
+    /** Launches the archive. Its Aeron client also runs the driver while awaiting a response. */
     static InvokedArchive launch(final BerthNode.Context ctx, final AgentInvoker driver) {
         final Aeron aeron = Aeron.connect(ctx.invokedAeronContext(driver).clientName("archive"));
         final Archive archive =
@@ -49,7 +44,7 @@ final class InvokedArchive implements Agent, AutoCloseable {
         return launched;
     }
 
-    /** Runs both; for whoever waits for one of them on their thread. */
+    /** Returns an invoker that runs the driver and the archive, for code that waits on them. */
     AgentInvoker invoker() {
         return invoker;
     }
@@ -64,7 +59,7 @@ final class InvokedArchive implements Agent, AutoCloseable {
         return "driver-and-archive";
     }
 
-    /** Whether one of them has ended, which the other does not outlive. */
+    /** Returns whether the driver or the archive has stopped. */
     boolean isClosed() {
         return driver.isClosed() || archive.invoker().isClosed();
     }

@@ -13,9 +13,8 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Driver, archive and consensus module on one thread, which creates, starts, runs and closes them
- * all; the service on the container's thread. Wherever the consensus module waits, it runs archive
- * and driver, so nothing waits for itself.
+ * Runs driver, archive and consensus module on one thread, and the service on the container's. The
+ * consensus module runs the archive and the driver whenever it waits, to avoid deadlock.
  */
 final class InvokedNodeRuntime implements NodeRuntime {
     private static final long STEP_TIMEOUT_S = 30;
@@ -30,13 +29,13 @@ final class InvokedNodeRuntime implements NodeRuntime {
     private volatile boolean stopAll;
     private volatile Throwable failure;
 
-    // Of the node's thread.
+    // Owned by the node's thread.
     private MediaDriver driver;
     private InvokedArchive archive;
     private Aeron aeron;
     private ConsensusModule consensusModule;
 
-    // Of the thread that starts and closes.
+    // Owned by the thread that calls start and close.
     private ClusteredServiceContainer container;
     private CellInitialiser initialiser;
 
@@ -75,8 +74,7 @@ final class InvokedNodeRuntime implements NodeRuntime {
             launch();
             work();
         } catch (final Throwable e) {
-            // An interrupt left standing would close the files that are still to be closed in
-            // order.
+            // Clear the interrupt, which would abort file I/O during the orderly shutdown.
             Thread.interrupted();
             failure = e;
             ctx.errorHandler().onError(e);
@@ -126,7 +124,7 @@ final class InvokedNodeRuntime implements NodeRuntime {
         CloseHelper.quietClose(aeron);
         consensusClosed.countDown();
         if (archive != null) {
-            // Until the container has gone, too, the driver runs for it.
+            // Keep running the driver until the service container has closed too.
             final IdleStrategy idleStrategy = ctx.waits().ofNode(ctx.setupRepeater());
             while (!stopAll && !archive.isClosed()) {
                 idleStrategy.idle(archive.invoker().invoke());
@@ -159,10 +157,7 @@ final class InvokedNodeRuntime implements NodeRuntime {
         }
     }
 
-    /**
-     * Idles by running what the consensus module waits for; parks only when that had nothing to do
-     * either.
-     */
+    /** Runs the archive and the driver when idle, and waits only if they have no work either. */
     private final class RunningIdleStrategy implements IdleStrategy {
         private final IdleStrategy parking = ctx.waits().ofNode(ctx.setupRepeater());
 

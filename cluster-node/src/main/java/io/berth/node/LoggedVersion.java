@@ -11,9 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Keeps what this node writes into the first entry of a term that it leads, and into snapshots, at
- * the feature level that the state names. A node without a log starts a new cell, at the newest
- * level, or learns the level of the others before it leads. Safe from any thread.
+ * Keeps the application version, which this node writes into new terms and snapshots, in line with
+ * the cluster's feature level. A node without a log starts at the newest level: it either creates a
+ * new cluster or learns the actual level before it can lead. Thread-safe.
  */
 final class LoggedVersion {
     private final int restoredEpoch;
@@ -44,7 +44,7 @@ final class LoggedVersion {
         return context.appVersion(TermVersion.of(featureLevel, 0));
     }
 
-    /** Takes the level that the next term is to have. */
+    /** Sets the feature level for the next term. */
     synchronized void featureLevel(final int level) {
         featureLevel = level;
         if (consensus != null) {

@@ -5,10 +5,7 @@ import io.berth.config.ProcessProperties;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Addresses of one member, from the members string {@code
- * id,ingress,consensus,log,catchup,archive|…}.
- */
+/** One member's addresses, parsed from {@code id,ingress,consensus,log,catchup,archive|…}. */
 public record MemberEndpoints(
         int id, String ingress, String consensus, String log, String catchup, String archive) {
     public static final String KEY = "berth.cluster.members";
@@ -79,7 +76,7 @@ public record MemberEndpoints(
         }
     }
 
-    /** Whether no name server is asked for any of them. */
+    /** Returns whether all endpoints are IP literals, which need no DNS lookup. */
     static boolean areLiterals(final List<MemberEndpoints> members) {
         return members.stream()
                 .flatMap(member -> java.util.Arrays.stream(member.endpoints()))
@@ -94,9 +91,7 @@ public record MemberEndpoints(
         return Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
     }
 
-    /**
-     * @return all five, each with its role.
-     */
+    /** Returns the five endpoints as pairs of role and address. */
     public String[][] endpoints() {
         return new String[][] {
             {"ingress", ingress},
@@ -107,9 +102,7 @@ public record MemberEndpoints(
         };
     }
 
-    /**
-     * @return the members as the cluster library takes them.
-     */
+    /** Formats the members in Aeron Cluster's syntax. */
     static String format(final List<MemberEndpoints> members) {
         final StringBuilder text = new StringBuilder();
         for (final MemberEndpoints member : members) {
@@ -121,9 +114,7 @@ public record MemberEndpoints(
         return text.toString();
     }
 
-    /**
-     * @return {@code id=host:port,…} of all ingress endpoints, as clients take them.
-     */
+    /** Formats the ingress endpoints for clients, as {@code id=host:port,…}. */
     public static String ingressEndpoints(final List<MemberEndpoints> members) {
         final StringBuilder text = new StringBuilder();
         for (final MemberEndpoints member : members) {

@@ -15,21 +15,19 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
- * Records the members with which a node's log was written, and refuses a start with another number
- * of them. Nodes that disagree on that number could form two majorities.
+ * Records the members with which a node's log was written, and refuses to start with a different
+ * member count. Nodes that disagree on the count could form two majorities.
  */
 public final class Membership {
-    /** Exists in a node's directory from the start of a resize until the node has the new state. */
+    /** A lock file that exists from the start of a resize until the node has the new state. */
     public static final String RESIZE_LOCK = "resizing";
 
-    /** Marks are left out of backups and go aside with the log, so a restore may change members. */
+    /** The member list's file. Backups omit mark files, so a restore may change the members. */
     private static final String RECORD = "cluster/members-mark.dat";
 
     private Membership() {}
 
-    /**
-     * @throws NodeStartException if the node must not take part in elections with these settings.
-     */
+    /** Throws if a resize is unfinished or the configured member count differs from the record. */
     static void check(final NodeConfiguration configuration, final Consumer<String> log) {
         final Path nodeDir = configuration.nodeDir();
         if (Files.exists(nodeDir.resolve(RESIZE_LOCK))) {
@@ -47,10 +45,7 @@ public final class Membership {
         }
     }
 
-    /**
-     * @param count the number of members that the cluster is known to have.
-     * @throws NodeStartException if the settings list another number.
-     */
+    /** Throws if the configuration does not list exactly {@code count} members. */
     public static void requireCount(final NodeConfiguration configuration, final int count) {
         if (configuration.members().size() != count) {
             throw NodeStartException.badConfiguration(

@@ -24,17 +24,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Everything that a node is told from outside, read and checked. Durations in nanoseconds, lengths
- * in bytes.
+ * A node's validated configuration. Durations are in nanoseconds and lengths in bytes.
  *
- * @param electionLimitNs how long an election may stand still before the node ends.
- * @param pausesNs for benchmarks: all processes of the cluster may stand still together for so
- *     long, and nobody takes a leader or a peer for dead meanwhile.
- * @param codeBytes bound of the code of functions on its disk.
- * @param httpAddress where metrics are served, null: nowhere.
- * @param skips entries of the log to leave out (rule 32).
- * @param minSharedMemory free shared memory wanted at start; negative: computed from the other
- *     values.
+ * @param electionLimitNs how long an election may stall before the node exits.
+ * @param pausesNs for benchmarks: a cluster-wide pause that all timeouts must tolerate.
+ * @param codeBytes the disk quota for function code.
+ * @param httpAddress the metrics address, or null to disable metrics.
+ * @param skips the log entries to skip (rule 32).
+ * @param minSharedMemory the free shared memory required at start, or negative to compute it.
  */
 public record NodeConfiguration(
         int nodeId,
@@ -68,23 +65,17 @@ public record NodeConfiguration(
 
     private static final long SECOND = 1_000_000_000L;
 
-    /** Clients and workers say once a second that they are there. */
+    /** The minimum session timeout, given that peers send a keep-alive once a second. */
     private static final long SHORTEST_SESSION_TIMEOUT_NS = 3 * SECOND;
 
     private static final String OUR_PREFIX = "berth.";
 
-    /**
-     * @throws NodeStartException with one line that names the key and what is allowed.
-     */
+    /** Loads a properties file. Throws {@link NodeStartException} for an invalid setting. */
     public static NodeConfiguration load(final Path file) {
         return load(file, line -> {});
     }
 
-    /**
-     * As {@link #load(Path)}.
-     *
-     * @param log hears what has no effect, then which values are in force and where they are from.
-     */
+    /** Like {@link #load(Path)}, and logs warnings and the effective settings with their source. */
     public static NodeConfiguration load(final Path file, final Consumer<String> log) {
         try {
             JdkAccess.require();
@@ -102,9 +93,7 @@ public record NodeConfiguration(
         }
     }
 
-    /**
-     * @throws ConfigurationException with one line that names the key and what is allowed.
-     */
+    /** Reads the settings. Throws {@link ConfigurationException} for an invalid one. */
     public static NodeConfiguration read(final ProcessProperties properties) {
         final int nodeId = nodeId(properties);
         final List<MemberEndpoints> members = members(properties, nodeId);
@@ -209,9 +198,7 @@ public record NodeConfiguration(
         return timeoutNs;
     }
 
-    /**
-     * @return this node's own addresses.
-     */
+    /** Returns this node's addresses. */
     public MemberEndpoints self() {
         for (final MemberEndpoints member : members) {
             if (member.id() == nodeId) {
@@ -221,7 +208,7 @@ public record NodeConfiguration(
         throw new IllegalStateException("node is not among its members");
     }
 
-    /** Where clients reach the nodes: {@code 0=host:port,1=host:port,…}. */
+    /** Returns the endpoints for clients: {@code 0=host:port,1=host:port,…}. */
     public String ingress() {
         return MemberEndpoints.ingressEndpoints(members);
     }
@@ -235,7 +222,6 @@ public record NodeConfiguration(
                 .toList();
     }
 
-    /** Of all nodes of the cell. */
     public List<Integer> memberIds() {
         return members.stream().map(MemberEndpoints::id).toList();
     }
@@ -283,7 +269,7 @@ public record NodeConfiguration(
                 "berth-node-" + nodeId + "-" + Integer.toHexString(nodeDir.toString().hashCode()));
     }
 
-    /** The driver's directory may be in that of the node, but not where its data is. */
+    /** Rejects a driver directory that overlaps persistent data. It may be inside nodeDir. */
     private static void requireApart(
             final Path aeronDir, final Path nodeDir, final Path keysFile, final Path backups) {
         final Map<String, Path> lasting = new LinkedHashMap<>();

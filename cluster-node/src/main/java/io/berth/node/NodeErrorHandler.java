@@ -10,9 +10,8 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * Writes each distinct error of the transport, archive and consensus module as one line, and again
- * at 10, 100, 1,000 … occurrences. The distinct error logs of the parts keep the details until the
- * next start. Safe from any thread.
+ * Logs each distinct Aeron error as one line, and again at 10, 100, 1,000 … occurrences. Aeron's
+ * own error logs keep the details until the next start. Thread-safe.
  */
 final class NodeErrorHandler implements ErrorHandler {
     private static final int MAX_DISTINCT = 256;
@@ -40,10 +39,7 @@ final class NodeErrorHandler implements ErrorHandler {
         }
     }
 
-    /**
-     * A leader that was started again reads the position of its log as 0 until the archive has set
-     * it, moments later.
-     */
+    /** Detects a harmless warning: a restarted leader briefly reads its log position as 0. */
     private static boolean isReadTooSoon(final Throwable failure) {
         return failure instanceof ClusterEvent
                 && failure.getMessage().contains("quorum position went backwards")

@@ -23,28 +23,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Reads the configuration, takes the directories, starts the node, waits for its end and says in
- * one line what went wrong. Every known condition has an exit code and no stack trace.
+ * Runs a node: reads the configuration, locks the directories, starts the node and waits for it to
+ * stop. A known failure produces one log line and an exit code, without a stack trace.
  */
 public final class NodeLauncher {
-    /** Ended because it was asked to. */
+    /** The node stopped on request. */
     public static final int EXIT_OK = 0;
 
-    /** A part of the node ended unasked: start it again. */
+    /** A component stopped unexpectedly, and the node should be restarted. */
     public static final int EXIT_UNEXPECTED = 1;
 
     /** The command line or the configuration is wrong. */
     public static final int EXIT_CONFIGURATION = 2;
 
-    /**
-     * The machine does not allow it: directory in use or not writable, port in use, too little
-     * shared memory.
-     */
+    /** The host is unsuitable: a directory or port is unavailable, or shared memory is short. */
     public static final int EXIT_ENVIRONMENT = 3;
 
     private static final long CLOSE_TIMEOUT_MS = 15_000;
 
-    /** Where a part has ended, an orderly close has little left to do, and others wait for it. */
+    /** The shorter shutdown timeout after a component has failed, since other nodes are waiting. */
     private static final long CLOSE_AFTER_END_TIMEOUT_MS = 3_000;
 
     private final PrintStream out;
@@ -60,9 +57,7 @@ public final class NodeLauncher {
         this(out, err, context -> {});
     }
 
-    /**
-     * @param customiser changes the context of the node before it is launched; for drills.
-     */
+    /** The customiser modifies the node's context before the launch, for fault injection. */
     public NodeLauncher(
             final PrintStream out,
             final PrintStream err,
@@ -72,7 +67,7 @@ public final class NodeLauncher {
         this.customiser = customiser;
     }
 
-    /** As {@link #run}, ended by SIGTERM or SIGINT; a close that hangs is ended by force. */
+    /** Like {@link #run}, but stops on SIGTERM or SIGINT, by force if the shutdown hangs. */
     public int runUntilSignalled(final String[] args) {
         DriverSetup.outliveStandstills();
         final Thread hook = new Thread(this::onSignal, "berth-shutdown");
@@ -97,18 +92,13 @@ public final class NodeLauncher {
         Runtime.getRuntime().halt(inTime ? EXIT_OK : EXIT_UNEXPECTED);
     }
 
-    /** Asks a running node to end. Safe from any thread. */
+    /** Asks the node to stop. Thread-safe. */
     public void stop() {
         stopRequested.set(true);
         run.ended.countDown();
     }
 
-    /**
-     * Runs a node until it is stopped or ends by itself.
-     *
-     * @param args path of the properties file.
-     * @return exit code.
-     */
+    /** Runs the node whose properties file is {@code args[0]}, and returns the exit code. */
     public int run(final String[] args) {
         try {
             while (true) {
@@ -172,7 +162,7 @@ public final class NodeLauncher {
         Membership.check(configuration, log);
         NodeRejoin.run(configuration, log, stopRequested::get);
         if (stopRequested.get()) {
-            // It may have no data yet: then it must not vote, not even for a moment.
+            // An interrupted rejoin may have left the node without data, so it must not vote.
             log(out, "stopped");
             return EXIT_OK;
         }
@@ -234,7 +224,7 @@ public final class NodeLauncher {
     }
 
     private void endByForce() {
-        log(err, "close hangs, forcing exit");
+        log(err, "shutdown timed out, forcing exit");
         Runtime.getRuntime().halt(EXIT_UNEXPECTED);
     }
 
@@ -242,7 +232,7 @@ public final class NodeLauncher {
         new ProcessLog(stream, process).accept(line);
     }
 
-    /** From one start of the node to its end. */
+    /** One run of the node, from a start to the next stop or restart. */
     private static final class Run implements ControlServer.Restarts {
         private final CountDownLatch ended = new CountDownLatch(1);
         private final String[] args;

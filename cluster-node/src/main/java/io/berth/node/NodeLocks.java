@@ -15,9 +15,8 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * Makes a process the only owner of a node's directory and of its media driver directory. The
- * operating system gives the locks back at any kind of death, so a restart right after SIGKILL
- * passes and a second node does not.
+ * Locks a node's data and media driver directories for this process. The operating system releases
+ * the locks when the process dies, so a restart directly after SIGKILL works.
  */
 public final class NodeLocks implements AutoCloseable {
     static final String LOCK_FILE = "node.lock";
@@ -42,9 +41,9 @@ public final class NodeLocks implements AutoCloseable {
     }
 
     /**
-     * Keeps a node from starting while a tool works on its data.
+     * Locks the data directory, so that the node cannot start while a tool works on it.
      *
-     * @throws NodeStartException when the node runs, or its directory can't be written.
+     * @throws NodeStartException if the node is running or the directory is not writable.
      */
     public static NodeLocks ofData(final Path nodeDir) {
         final NodeLocks locks = new NodeLocks();
@@ -58,7 +57,7 @@ public final class NodeLocks implements AutoCloseable {
         }
     }
 
-    /** Closed with the locks, or before. */
+    /** Returns the locked driver directory, which {@link #close} releases at the latest. */
     DriverDirectory driverDirectory() {
         return driverDirectory;
     }
@@ -74,7 +73,7 @@ public final class NodeLocks implements AutoCloseable {
 
     private static void createDirectory(final String key, final Path directory) {
         try {
-            if (!Files.isDirectory(directory)) { // also a link to one
+            if (!Files.isDirectory(directory)) { // a symbolic link to a directory counts too
                 Files.createDirectories(directory);
             }
         } catch (final IOException e) {
@@ -122,7 +121,7 @@ public final class NodeLocks implements AutoCloseable {
             try {
                 channel.close();
             } catch (final IOException e) {
-                // The lock goes with the process at the latest.
+                // The operating system releases the lock when the process exits.
                 continue;
             }
         }

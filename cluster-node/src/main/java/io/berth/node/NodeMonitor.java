@@ -14,12 +14,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Metrics and health of a node, from its counters and a copy that the service makes when asked. Any
- * thread.
- */
+/** Reports a node's metrics and health from its counters and its service. Thread-safe. */
 final class NodeMonitor implements Monitored {
-    /** Of the log that is committed and not applied: some 10,000 entries. */
+    /** The most committed but unapplied log that a ready node may have: about 10,000 entries. */
     static final long MAX_LAG_BYTES = 1 << 20;
 
     private static final long READY_STILL_NS = TimeUnit.SECONDS.toNanos(5);
@@ -29,7 +26,7 @@ final class NodeMonitor implements Monitored {
             berth-entries berth_node_log_entries_total Raft log entries applied
             berth-snapshots-taken berth_node_snapshots_total Snapshots taken
             berth-disk-free berth_node_disk_free_bytes Disk space available to the node
-            berth-disk-level berth_node_disk_level 0 room, 1 make room, 2 calls are held back
+            berth-disk-level berth_node_disk_level 0 ample, 1 short, 2 calls are held back
             berth-internal-errors berth_node_internal_errors_total Internal errors
             berth-skipped-entries berth_node_skipped_entries_total Raft log entries skipped by an operator
             berth-undecodable berth_node_undecodable_total Malformed messages from clients and workers
@@ -58,14 +55,13 @@ final class NodeMonitor implements Monitored {
     }
 
     /**
-     * @param window null: the node does not run, and its counters may be those of an earlier
-     *     process.
+     * Sets the service to monitor, or null while the node is stopped and its counters are stale.
      */
     void watch(final ServiceWindow window) {
         service = window;
     }
 
-    /** Is called before the window is given. */
+    /** Must be called before {@link #watch(ServiceWindow)}. */
     void watch(final NodeIntegrity ofData, final CodeKeeper ofCode) {
         integrity = ofData;
         code = ofCode;
@@ -111,9 +107,7 @@ final class NodeMonitor implements Monitored {
         return lag > MAX_LAG_BYTES ? "it lags by " + lag + " bytes of the Raft log" : null;
     }
 
-    /**
-     * @return null: there is none now.
-     */
+    /** Returns the cluster overview, or null if it is unavailable. */
     private CellOverview overview() {
         final ServiceWindow window = service;
         return window == null ? null : window.overview();

@@ -5,15 +5,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a node takes of its host, for whoever checks the host before a node is started there.
+ * The host resources that a node requires, for checking a host before the node starts.
  *
- * @param nodeDir log and archive.
- * @param aeronDir shared memory of the media driver.
- * @param sharedMemoryBytes free shared memory that it wants at its start.
- * @param lowStorageBytes below so much free space clients hold new calls back.
- * @param fileSyncLevel what it forces to disk: 0 nothing, 1 data, 2 data and metadata.
- * @param sessions clients and workers that it may have at a time.
- * @param configuration null: none, the defaults of the profile.
+ * @param aeronDir the media driver's shared-memory directory.
+ * @param sharedMemoryBytes the free shared memory required at start.
+ * @param lowStorageBytes the free disk space below which clients pause new calls.
+ * @param fileSyncLevel what is synced to disk: 0 nothing, 1 data, 2 data and metadata.
+ * @param sessions the maximum number of client and worker sessions.
+ * @param configuration the configuration, or null if the profile's defaults apply.
  */
 public record NodeNeeds(
         NodeProfile profile,
@@ -25,7 +24,6 @@ public record NodeNeeds(
         int sessions,
         NodeConfiguration configuration) {
 
-    /** Those of a node with this configuration. */
     public static NodeNeeds of(final NodeConfiguration configuration) {
         return new NodeNeeds(
                 configuration.profile(),
@@ -40,7 +38,7 @@ public record NodeNeeds(
                 configuration);
     }
 
-    /** Those of a node with the defaults of a profile. */
+    /** Returns the requirements of a node with a profile's default settings. */
     public static NodeNeeds of(final NodeProfile profile, final Path nodeDir) {
         return new NodeNeeds(
                 profile,
@@ -57,7 +55,7 @@ public record NodeNeeds(
                 null);
     }
 
-    /** The same as if the node had another profile. */
+    /** Returns a copy in which only the profile differs. */
     public NodeNeeds withProfile(final NodeProfile other) {
         return new NodeNeeds(
                 other,
@@ -70,17 +68,17 @@ public record NodeNeeds(
                 configuration);
     }
 
-    /** What each of its sockets should be able to hold, in bytes. */
+    /** Returns the buffer size that each socket needs, in bytes. */
     public int socketBufferLength() {
         return DriverSetup.SOCKET_BUFFER_LENGTH;
     }
 
-    /** Longest frame that it sends, in bytes, without the headers of UDP and IP. */
+    /** Returns the maximum frame length in bytes, excluding UDP and IP headers. */
     public int mtuLength() {
         return BerthNode.MTU_LENGTH;
     }
 
-    /** One line about a port of the node that is in use or not of this machine; none: all well. */
+    /** Describes the first endpoint that cannot be bound, or returns empty if all can. */
     public Optional<String> portProblem() {
         if (configuration == null) {
             return Optional.empty();

@@ -17,12 +17,11 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Reads a node's counters, and asks it for a snapshot, through the counters file in its media
- * driver directory: no session, no thread, nothing on the node's path. Works from any process of
- * the same user on the machine.
+ * Reads a node's counters and requests snapshots through the media driver's counters file. It needs
+ * no session and works from any process of the same user on the host.
  */
 public final class NodeOperations implements AutoCloseable {
-    /** Counter of a node without data: how far it has fetched the log that it needs to join. */
+    /** The label of the counter that shows how much log a rejoining node has fetched. */
     public static final String FETCHED_POSITION = "berth-fetched-position";
 
     private static final int CLUSTER_ID = 0;
@@ -41,9 +40,7 @@ public final class NodeOperations implements AutoCloseable {
                         CncFileDescriptor.createCountersValuesBuffer(mapping, metaData));
     }
 
-    /**
-     * @throws IllegalStateException with one line when no node has run there.
-     */
+    /** Maps the counters file. Throws IllegalStateException if it is missing or not ready. */
     public static NodeOperations open(final Path aeronDir) {
         final File file = aeronDir.resolve(CncFileDescriptor.CNC_FILE).toFile();
         if (!file.exists() || file.length() == 0) {
@@ -60,7 +57,6 @@ public final class NodeOperations implements AutoCloseable {
         return new NodeOperations(mapping);
     }
 
-    /** Opens, reads, closes. */
     public static NodeStatus readStatus(final Path aeronDir) {
         try (NodeOperations operations = open(aeronDir)) {
             return operations.status();
@@ -68,9 +64,8 @@ public final class NodeOperations implements AutoCloseable {
     }
 
     /**
-     * Asks the cluster for a snapshot on all its nodes; only the leader's node passes it on.
-     *
-     * @return false when the node has no such control, or another request is still in hand.
+     * Requests a snapshot on all nodes, which works only on the leader. Returns false if the node
+     * has no control toggle or another request is pending.
      */
     public static boolean requestSnapshot(final Path aeronDir) {
         try (NodeOperations operations = open(aeronDir)) {
@@ -83,9 +78,7 @@ public final class NodeOperations implements AutoCloseable {
         return toggle != null && ClusterControl.ToggleState.SNAPSHOT.toggle(toggle);
     }
 
-    /**
-     * @return how many snapshots this node's cluster has taken since it started; -1: not known.
-     */
+    /** Returns the number of snapshots since the node started, or -1 if unknown. */
     public static long snapshotCount(final Path aeronDir) {
         try (NodeOperations operations = open(aeronDir)) {
             return operations.snapshotCount();
@@ -108,10 +101,7 @@ public final class NodeOperations implements AutoCloseable {
                 });
     }
 
-    /**
-     * @return everything of interest, counter by counter: values that belong together may be an
-     *     entry apart.
-     */
+    /** Returns the status. It is not read atomically, so values may be one log entry apart. */
     public NodeStatus status() {
         return new NodeStatus(
                 roleName(role()),
@@ -140,9 +130,7 @@ public final class NodeOperations implements AutoCloseable {
         return position == 0 ? -1 : position;
     }
 
-    /**
-     * @return code of the role of the node, or -1.
-     */
+    /** Returns the code of the node's {@link Cluster.Role}, or -1 if unknown. */
     public long role() {
         return value(AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID, -1);
     }
@@ -151,7 +139,7 @@ public final class NodeOperations implements AutoCloseable {
         return value(kind.typeId(), -1);
     }
 
-    /** Looks first where that counter was: a node has hundreds, and is asked twice a second. */
+    /** Reads a counter by type. Its id is cached, because a node has hundreds of counters. */
     private long value(final int typeId, final long absent) {
         final int known = idByType.get(typeId);
         if (known != NOT_KNOWN && isCounterOf(typeId, known)) {
@@ -170,7 +158,7 @@ public final class NodeOperations implements AutoCloseable {
         return found == NOT_KNOWN ? absent : counters.getCounterValue(found);
     }
 
-    /** Without a look at labels: each would be made into a text. */
+    /** Compares type ids only, because reading a label allocates a string. */
     private boolean isCounterOf(final int typeId, final int id) {
         return counters.getCounterState(id) == CountersReader.RECORD_ALLOCATED
                 && counters.getCounterTypeId(id) == typeId;

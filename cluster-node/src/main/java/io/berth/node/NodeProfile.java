@@ -5,14 +5,14 @@ import java.util.Set;
 /** How many threads a node has and how they wait. */
 public enum NodeProfile {
     /**
-     * Driver, archive and consensus module on one thread, the service on another; both block until
-     * there is something to do. Right for small machines.
+     * For small machines. Driver, archive and consensus module share one thread and the service has
+     * another. Both threads block when idle.
      */
     DEV(4 << 20, 64 << 10, 1 << 20, 2, Set.of()),
 
     /**
-     * A thread for each part. Those that a message passes spin and want a core each; those that it
-     * does not (conductors, replayer) park, and share one.
+     * One thread per component. Threads on the message path spin and need a core each. The
+     * conductors and the replayer park and share one core.
      */
     LOW_LATENCY(
             64 << 20,
@@ -45,17 +45,16 @@ public enum NodeProfile {
         this.spinning = spinning;
     }
 
-    /** Threads of a node that a message passes. */
+    /** Returns the number of threads on the message path. */
     public int pathThreads() {
         return pathThreads;
     }
 
-    /** Threads that never wait, and so want a core of their own each. */
+    /** Returns the number of spinning threads, each of which needs a dedicated core. */
     public int spinningThreads() {
         return spinning.size();
     }
 
-    /** Whether the thread of a node with this name never waits. */
     public boolean isSpinning(final String threadName) {
         return spinning.contains(threadName);
     }

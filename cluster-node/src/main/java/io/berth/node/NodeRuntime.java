@@ -1,18 +1,17 @@
 package io.berth.node;
 
-/** The running parts of a node, arranged on threads. */
+/** A node's running components and their assignment to threads. */
 interface NodeRuntime extends AutoCloseable {
     /**
-     * How long the driver lives on after the consensus module has ended: the end of the log stream
-     * must reach the followers, who elect at once then instead of waiting for the heartbeat
-     * timeout.
+     * How long the driver outlives the consensus module, so that the log's end-of-stream reaches
+     * the followers. They then start an election without waiting for the heartbeat timeout.
      */
     long END_OF_STREAM_MS = 300;
 
-    /** Starts everything; on failure everything is closed again. */
+    /** Starts all components, and closes them again on failure. */
     void start();
 
-    /** Ends consensus module, then (300 ms later) service, archive and driver. Idempotent. */
+    /** Stops the consensus module and, 300 ms later, service, archive and driver. Idempotent. */
     @Override
     void close();
 }

@@ -1,6 +1,6 @@
 package io.berth.node;
 
-/** A node can't start, for a known reason that its message says in one line. */
+/** Thrown when a node cannot start for a known reason, which the message states in one line. */
 public final class NodeStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -19,9 +19,6 @@ public final class NodeStartException extends RuntimeException {
         return new NodeStartException(NodeLauncher.EXIT_ENVIRONMENT, message);
     }
 
-    /**
-     * @return exit code of the process.
-     */
     public int exitCode() {
         return exitCode;
     }

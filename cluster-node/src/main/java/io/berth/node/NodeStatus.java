@@ -1,12 +1,11 @@
 package io.berth.node;
 
 /**
- * What a node's counters say. Counters that are not there read as -1 (positions, states) or 0
- * (counts).
+ * The values of a node's counters. A missing position reads as -1 and a missing count as 0.
  *
- * @param role FOLLOWER, CANDIDATE, LEADER, or UNKNOWN.
- * @param electionState name of the state of an election; CLOSED where none runs.
- * @param digestPosition log position of the last DigestMark; -1: none yet.
+ * @param role FOLLOWER, CANDIDATE, LEADER or UNKNOWN.
+ * @param electionState the name of Aeron's election state, which is CLOSED outside elections.
+ * @param digestPosition the log position of the last DigestMark, or -1 if there was none.
  */
 public record NodeStatus(
         String role,
@@ -28,9 +27,7 @@ public record NodeStatus(
         long keysMissing,
         long clusterErrors,
         long serviceErrors) {
-    /**
-     * @return whether no election runs: the node leads or follows.
-     */
+    /** Returns whether the node is a leader or follower, with no election in progress. */
     public boolean isSettled() {
         return "CLOSED".equals(electionState);
     }

@@ -3,8 +3,8 @@ package io.berth.node;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Names of the threads of a node whose parts have threads of their own. Short enough for the
- * kernel, which keeps 15 characters: by them a tool can give each thread its core.
+ * The names of a node's dedicated threads. They fit the kernel's limit of 15 characters, so that
+ * tools can pin the threads to cores by name.
  */
 final class NodeThreads {
     static final String RECEIVER = "berth-receiver";
@@ -18,7 +18,7 @@ final class NodeThreads {
 
     private NodeThreads() {}
 
-    /** Threads of this name, whatever they are called afterwards by who asked for them. */
+    /** Returns a factory whose threads take this name at start, overriding the name from Aeron. */
     static ThreadFactory named(final String name) {
         return work ->
                 new Thread(

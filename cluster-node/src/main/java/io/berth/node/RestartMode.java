@@ -4,9 +4,9 @@ import io.berth.config.ProcessProperties;
 
 /** How a node restarts when an operator asks for it over the network. */
 public enum RestartMode {
-    /** The process ends, and what supervises it starts the version that is installed. */
+    /** The process exits, and its supervisor starts the installed version. */
     EXIT,
-    /** The node reads its settings and starts anew in its process, which needs no supervisor. */
+    /** The node rereads its settings and restarts within the process, without a supervisor. */
     IN_PROCESS;
 
     static RestartMode read(final ProcessProperties properties) {

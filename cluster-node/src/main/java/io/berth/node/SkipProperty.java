@@ -1,7 +1,6 @@
 package io.berth.node;
 
 import io.berth.cluster.EntrySkip;
-import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The property that leaves entries of the log out (rule 32): {@code position[:digest][,…]}, as the
- * message of a node that stopped names them.
- */
+/** Parses and formats the list of log entries to skip (rule 32): {@code position[:digest],…}. */
 public final class SkipProperty {
     public static final String KEY = "berth.skip.entry";
 
@@ -27,11 +23,7 @@ public final class SkipProperty {
 
     private SkipProperty() {}
 
-    /**
-     * @param text null where the property is not set.
-     * @return in the order of their positions.
-     * @throws ConfigurationException with one line that names the key and what is allowed.
-     */
+    /** Returns the skips sorted by position, or an empty list if the text is null. */
     public static List<EntrySkip> parse(final String text) {
         final Map<Long, EntrySkip> skips = new TreeMap<>();
         if (text == null) {
@@ -55,9 +47,6 @@ public final class SkipProperty {
         return List.copyOf(skips.values());
     }
 
-    /**
-     * @return the value of the property for these entries.
-     */
     public static String format(final List<EntrySkip> skips) {
         return String.join(",", skips.stream().map(EntrySkip::toString).toList());
     }

@@ -8,25 +8,19 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Looks at ports and shared memory before anything is started, so that what is wrong can be said in
- * one line.
- */
+/** Checks ports and shared memory before the start, so that a problem gets a clear message. */
 final class StartChecks {
-    /** Counters, logs of errors, IPC between the parts of a node, consensus traffic. */
+    /** The bytes for counters, error logs, IPC between components and consensus traffic. */
     private static final long FIXED_SHARED_MEMORY = 24L << 20;
 
     private static final int TERMS_PER_BUFFER = 3;
 
-    /** With which clients and workers send; it is for them to choose. */
+    /** The assumed term length of ingress publications. Clients and workers choose the real one. */
     private static final int INGRESS_TERM_LENGTH = 128 << 10;
 
     private StartChecks() {}
 
-    /**
-     * @throws NodeStartException when a port of this node is taken or its host is not of this
-     *     machine.
-     */
+    /** Throws if one of this node's endpoints cannot be bound. */
     static void ports(final NodeConfiguration configuration) {
         for (final String[] endpoint : configuration.self().endpoints()) {
             final String host = MemberEndpoints.host(endpoint[1]);
@@ -56,10 +50,7 @@ final class StartChecks {
         }
     }
 
-    /**
-     * @throws NodeStartException when the file store of the media driver directory has too little
-     *     room.
-     */
+    /** Throws if the media driver's file system has too little free space. */
     static void sharedMemory(final NodeConfiguration configuration) {
         final long needed =
                 configuration.minSharedMemory() >= 0
@@ -91,8 +82,8 @@ final class StartChecks {
     }
 
     /**
-     * With all sessions that it may take: their files are sparse, so one that does not fit would be
-     * noticed by a write to memory that is not there, which ends the process.
+     * Returns the bytes needed with all sessions open. Session buffers are sparse files, so a
+     * shortage would otherwise show up only as a crash on a later write.
      */
     static long neededSharedMemory(final NodeConfiguration configuration) {
         return neededSharedMemory(

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 
-/** Every part on threads of its own. */
+/** Runs each component on dedicated threads. */
 final class ThreadedNodeRuntime implements NodeRuntime {
     private final BerthNode.Context ctx;
     private MediaDriver driver;
@@ -32,7 +32,7 @@ final class ThreadedNodeRuntime implements NodeRuntime {
             archive = Archive.launch(ctx.archiveContext(null));
             warmUp();
             consensusModule = ConsensusModule.launch(ctx.consensusContext());
-            // The module holds no election before the service has started.
+            // This is early enough, because no election starts before the service has started.
             ctx.installHooks(consensusModule);
             container = ClusteredServiceContainer.launch(ctx.containerContext());
             initialiser = CellInitialiser.startFor(ctx);

@@ -15,7 +15,7 @@ import io.berth.transport.ProcessClock;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentInvoker;
 
-/** The settings of a node's media driver and archive. */
+/** Configures a node's media driver and archive. */
 final class TransportContexts {
     static final long IMAGE_LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
     static final long CYCLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -34,9 +34,8 @@ final class TransportContexts {
                         .warnIfDirectoryExists(false)
                         .threadingMode(dev ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)
                         .nameResolver(new MemberNameResolver(configuration.members()))
-                        // What is added to the driver goes through a thread for names, one by
-                        // one; a new leader adds a publication for each session and does
-                        // nothing else meanwhile.
+                        // The DNS thread handles new publications one by one, which delays a new
+                        // leader. Disable it if no names need resolving.
                         .asyncExecutorEnabled(!MemberEndpoints.areLiterals(configuration.members()))
                         .termBufferSparseFile(true)
                         .mtuLength(BerthNode.MTU_LENGTH)

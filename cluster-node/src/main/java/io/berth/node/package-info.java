@@ -1,5 +1,2 @@
-/**
- * The process of one balancer node: configuration, start, supervision, graceful end, and what
- * operators read of it.
- */
+/** The node process: configuration, start-up, supervision, shutdown and monitoring. */
 package io.berth.node;

@@ -13,8 +13,8 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Once a node has applied the log: keeps the keys in force in its directory, and enrols its own key
- * when the cell has a use for it. On a thread of its own.
+ * A background thread that saves the current keys to disk once the node has applied the Raft log,
+ * enrols the node's own key when needed, and deletes the keys of removed nodes.
  */
 public final class AccessKeeper implements AutoCloseable {
     private static final long START_POLL_MS = 100;
@@ -46,7 +46,7 @@ public final class AccessKeeper implements AutoCloseable {
                     return;
                 }
             }
-            // An election may end before the service has applied what the node has caught up on.
+            // The election may finish before the service has applied the committed entries.
             final long committed = node.status().commitPosition();
             while (ctx.window().position() < committed) {
                 if (thread.pause(START_POLL_MS)) {
@@ -101,11 +101,11 @@ public final class AccessKeeper implements AutoCloseable {
         try {
             NodeSession.connect(ctx.configuration(), access.identity()).close();
         } catch (final RuntimeException ignored) {
-            // An election or a full session table: tried again until the cell knows the key.
+            // An election or a full session table caused this. The next poll retries.
         }
     }
 
-    /** Takes the keys of nodes that a resize or a restore has removed off the list. */
+    /** Deletes the keys of nodes that a resize or a restore has removed. */
     private void forget(final List<String> removed) {
         try (AeronCluster session = NodeSession.connect(ctx.configuration(), access.identity())) {
             final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
@@ -114,7 +114,7 @@ public final class AccessKeeper implements AutoCloseable {
             }
             thread.pause(POLL_MS);
         } catch (final RuntimeException ignored) {
-            // This is tried again for as long as the keys are on the list.
+            // The next poll retries while the keys are still listed.
         }
     }
 

@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What a node is told about who gets in.
+ * A node's access control settings.
  *
- * @param firstOperator with which a new cell begins, and requires keys; null: it begins open.
- * @param sources hosts that nodes send from, besides those of the members.
+ * @param firstOperator the first key of a new cluster, or null to start without requiring keys.
+ * @param sources additional source hosts from which other nodes may send.
  */
 public record AccessSettings(Grant firstOperator, List<String> sources) {
     private static final String OPERATOR = "berth.keys.operator";

@@ -4,11 +4,9 @@ import io.berth.cluster.SessionLimits;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2LongHashMap;
 
-/**
- * Keeps callers and workers from taking each other's sessions. On the consensus module's thread.
- */
+/** Keeps callers and workers from using up each other's sessions. Consensus thread only. */
 final class CallerLimit {
-    /** A session is in the log after this, or its peer has gone. */
+    /** How long an admitted session counts as opening before it is presumed abandoned. */
     static final long OPENING_MS = TimeUnit.SECONDS.toMillis(10);
 
     private final SessionLimits limits;
@@ -23,13 +21,13 @@ final class CallerLimit {
         opening.put(sessionId, nowMs);
     }
 
-    /** Returns whether a caller is turned away. A session of unknown use counts as a caller's. */
+    /** Returns whether to reject a caller. Unclassified sessions count as callers. */
     boolean isReached(final long nowMs) {
         final int taken = taken(nowMs);
         return taken >= limits.forCallers() && taken - limits.workers() >= limits.reserved();
     }
 
-    /** Returns whether a worker is turned away. A session of unknown use counts as a worker's. */
+    /** Returns whether to reject a worker. Unclassified sessions count as workers. */
     boolean isReachedForWorkers(final long nowMs) {
         return taken(nowMs) - Math.min(limits.clients(), limits.reserved()) >= limits.most();
     }

@@ -8,13 +8,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 
 /**
- * Puts the fragments of the ingress together in bounded memory, as anybody may send them. What is
- * beyond the bounds is dropped. On the consensus module's thread.
+ * Reassembles ingress fragments in bounded memory, because the senders are untrusted. Messages
+ * beyond the limits are dropped. Runs on the consensus thread.
  */
 final class IngressAssembler extends ControlledFragmentAssembler {
     /**
-     * In bytes: all that fits the default term of a peer. The longest message of the protocol has
-     * some 2 KiB, but the credentials for another authenticator may have more.
+     * The longest message that a peer's default term length allows, in bytes. Protocol messages
+     * need about 2 KiB, but a custom authenticator's credentials may need more.
      */
     static final int MAX_MESSAGE_LENGTH = 16 << 10;
 
@@ -22,7 +22,7 @@ final class IngressAssembler extends ControlledFragmentAssembler {
 
     private static final int NO_BUFFER = -1;
 
-    /** Bytes in the buffer of each image that has one; 0 between messages. */
+    /** The buffered bytes per image that has a buffer, or 0 between messages. */
     private final Int2IntHashMap held = new Int2IntHashMap(NO_BUFFER);
 
     IngressAssembler(final ControlledFragmentHandler delegate) {
@@ -53,7 +53,7 @@ final class IngressAssembler extends ControlledFragmentAssembler {
         return action;
     }
 
-    /** An image between messages, else the one that holds most. */
+    /** Picks the image to evict: one with an empty buffer, or else the one with the fullest. */
     private int leastMissed() {
         final int bytes = held.containsValue(0) ? 0 : held.maxValue();
         final Int2IntHashMap.KeyIterator images = held.keySet().iterator();

@@ -19,12 +19,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Ties each session to the publication of its peer. Aeron takes a message for that of whichever
- * session it names, and session ids are counted up: anybody could speak as an operator who has
- * logged in. On the consensus module's thread; a message costs one look-up.
+ * Binds each session to its peer's publication. Aeron trusts the session id in a message, and ids
+ * are sequential, so anyone could otherwise impersonate a logged-in operator. Runs on the consensus
+ * thread and costs one lookup per message.
  */
 public final class IngressGuard implements ControlledFragmentHandler {
-    /** The same in every message to the ingress but the request for a session. */
+    /** The offset of the session id in every ingress message except the connect request. */
     private static final int SESSION_ID =
             MessageHeaderDecoder.ENCODED_LENGTH
                     + SessionMessageHeaderDecoder.clusterSessionIdEncodingOffset();
@@ -47,8 +47,8 @@ public final class IngressGuard implements ControlledFragmentHandler {
     }
 
     /**
-     * Puts it before the consensus module, which has no setting for that. Has to come before the
-     * module's first election ends.
+     * Inserts this guard in front of the consensus module by reflection, as Aeron has no hook. This
+     * must happen before the first election finishes.
      */
     public void install(final ConsensusModule module) {
         final Object adapter =
@@ -58,19 +58,19 @@ public final class IngressGuard implements ControlledFragmentHandler {
         AeronFields.write(adapter, assembler, new IngressAssembler(this));
     }
 
-    /** Of the request for a session that is in hand. */
+    /** Returns the response channel of the connect request being handled. */
     String responseChannel() {
         return responseChannel;
     }
 
-    /** The request in hand has got this id. */
+    /** Binds a new session id to the image that sent the current connect request. */
     void bindToRequest(final long sessionId) {
         if (requester != null) {
             bind(sessionId, requester);
         }
     }
 
-    /** A publication has one session at a time, which bounds what is kept here. */
+    /** Binds a session to an image and unbinds its earlier session, which bounds the map. */
     private void bind(final long sessionId, final Image image) {
         images.values().removeIf(other -> other == image || other.isClosed());
         images.put(sessionId, image);
@@ -109,15 +109,15 @@ public final class IngressGuard implements ControlledFragmentHandler {
                 && header.wrap(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH).templateId()
                         == ResumeSessionDecoder.TEMPLATE_ID) {
             resume(sessionId, image);
-            return false; // the log holds no ticket
+            return false; // the secret ticket must not reach the Raft log
         }
-        // Where no key is required, a stranger may do all that any session may.
+        // If keys are not required, impersonation gains nothing.
         return !access.inForce().isRequired() || images.get(sessionId) == image;
     }
 
     /**
-     * Aeron makes an array of whichever length a message claims: a stranger could have a node run
-     * out of memory.
+     * Returns whether the variable-length fields fit in the message. Aeron allocates whatever
+     * length a message claims, which could exhaust the node's memory.
      */
     private boolean holdsItsTexts(final int length, final int texts) {
         long end = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Resolves addresses written as numbers, the hosts of the members, and {@code localhost}; nothing
- * else. A peer names the address of its answers (rule 31): a host name there would have this node
- * ask a name server, and wait for it, on the thread that runs the cluster. Any thread.
+ * Resolves only IP literals, the members' hosts and {@code localhost}. Peers choose their response
+ * address (rule 31), so an arbitrary host name could otherwise block the consensus thread on DNS.
+ * Thread-safe.
  */
 public final class MemberNameResolver implements NameResolverAgent {
     private static final int IPV4_LENGTH = 4;
@@ -30,9 +30,7 @@ public final class MemberNameResolver implements NameResolverAgent {
         }
     }
 
-    /**
-     * @return the address, or null where the name is not one of those above or not known.
-     */
+    /** Returns the address, or null if the name is not allowed or does not resolve. */
     @Override
     public InetAddress resolve(
             final String name, final String uriParamName, final boolean isReResolution) {
@@ -44,16 +42,14 @@ public final class MemberNameResolver implements NameResolverAgent {
             if (ipv4 != null) {
                 return InetAddress.getByAddress(ipv4);
             }
-            // Text with a colon is read as IPv6 and never asked of a name server.
+            // A name with a colon is parsed as IPv6 and never causes a DNS lookup.
             return name.indexOf(':') >= 0 ? InetAddress.getByName(name) : null;
         } catch (final UnknownHostException ignored) {
             return null;
         }
     }
 
-    /**
-     * @return four bytes, or null where the text is not four numbers up to 255 with points between.
-     */
+    /** Parses a dotted IPv4 address into four bytes, or returns null if the text is not one. */
     private static byte[] ipv4(final String text) {
         final String[] parts = text.split("\\.", -1);
         if (parts.length != IPV4_LENGTH) {

@@ -24,18 +24,18 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Has every port of a node but its ingress hear the members alone: archive and consensus ask nobody
- * for a key. A datagram of a stranger has the members' names looked up again, on another thread, as
- * one may have moved.
+ * Accepts only members' datagrams on all ports except the ingress, because the archive and
+ * consensus protocols have no authentication. An unknown source triggers a background DNS refresh,
+ * in case a member has moved.
  *
- * <p>Version 0.1 heard everybody, so its nodes may send from any address. A node that began with
- * such data only warns, until its cell requires keys or the sources are set.
+ * <p>Release 0.1 accepted any source. A node that started with older data therefore only warns,
+ * until the cluster requires keys or {@code berth.cluster.sources} is set.
  */
 public final class MemberSources implements SourceFilter {
     private static final long LOOK_UP_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int MAX_TOLD = 32;
 
-    // Empty files in the node's directory, one of which its first start leaves.
+    // Marker files in the node's directory. The first start creates one of the two.
     private static final String CHECKED = "sources-checked";
     private static final String UNCHECKED = "sources-unchecked";
 
@@ -69,7 +69,7 @@ public final class MemberSources implements SourceFilter {
         lookUp();
     }
 
-    /** Kept, because neither a raised feature level nor a fetched log changes the network. */
+    /** Returns whether the node first started without data, and saves the result in a marker. */
     private boolean beganEmpty(final Path nodeDir) {
         final boolean wasEmpty =
                 Files.exists(nodeDir.resolve(CHECKED))
@@ -133,13 +133,13 @@ public final class MemberSources implements SourceFilter {
             try {
                 resolved.put(host, List.of(InetAddress.getAllByName(host)));
             } catch (final UnknownHostException ignored) {
-                // What was known of it goes on counting.
+                // Keep the host's previously resolved addresses.
             }
         }
         final Set<InetAddress> all = new HashSet<>();
         resolved.values().forEach(all::addAll);
         if (all.stream().anyMatch(InetAddress::isLoopbackAddress)) {
-            // What goes to any address of loopback comes from this one.
+            // Packets sent to any loopback address have this source address.
             all.add(InetAddress.getLoopbackAddress());
         }
         members = all;

@@ -21,14 +21,14 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Who a node is, and whom it lets in. A node applies its log only once there is a leader: until
- * then it goes by the keys that it knew last, which it keeps in a file. Safe from any thread.
+ * A node's identity and the keys that it accepts. A node applies its Raft log only once there is a
+ * leader, and until then uses the keys saved by its previous run. Thread-safe.
  */
 public final class NodeAccess {
-    /** In the directory of a node: its own pair. */
+    /** The file in the node's directory that holds its key pair. */
     public static final String KEY_FILE = "node.key";
 
-    /** In the directory of a node: the public keys that it knew last. */
+    /** The file in the node's directory that holds the last known public keys. */
     public static final String KNOWN_FILE = "known.keys";
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -41,9 +41,6 @@ public final class NodeAccess {
     private volatile AccessList lastKnown;
     private Identity identity;
 
-    /**
-     * @param log takes one line for what an operator should know.
-     */
     public NodeAccess(final NodeConfiguration configuration, final Consumer<String> log) {
         this.log = log;
         nodeDir = configuration.nodeDir();
@@ -52,7 +49,7 @@ public final class NodeAccess {
         lastKnown = readKnown();
     }
 
-    /** Random bytes for one signature. */
+    /** Returns a random nonce for a peer to sign. */
     public static byte[] newChallenge() {
         final byte[] nonce = new byte[SessionCredentials.NONCE_LENGTH];
         RANDOM.nextBytes(nonce);
@@ -63,13 +60,13 @@ public final class NodeAccess {
         return known().isRequired();
     }
 
-    /** As {@link #requiresKeys}, whatever a new cell would begin with. */
+    /** Like {@link #requiresKeys}, but ignores the configured first key of a new cluster. */
     boolean logRequiresKeys() {
         final AccessList kept = lastKnown;
         return (kept == null ? view.list() : kept).isRequired();
     }
 
-    /** The pair of this node, made when it is first needed. */
+    /** Returns this node's key pair, which is generated on first use. */
     public synchronized Identity identity() {
         if (identity == null) {
             try {
@@ -87,20 +84,18 @@ public final class NodeAccess {
         return view;
     }
 
-    /** What the log says; a cell that is to begin with keys is not open until it says so. */
+    /** Returns the keys from the Raft log, or the configured first key until initialisation. */
     public AccessList inForce() {
         return ofNewCell == null || view.isInitialised() ? view.list() : ofNewCell;
     }
 
-    /** The keys in force or, until the log is applied, those of its last run. */
+    /** Returns the current keys or, until the log is applied, those saved by the previous run. */
     public AccessList known() {
         final AccessList kept = lastKnown;
         return kept == null ? inForce() : kept;
     }
 
-    /**
-     * The node has applied the log: from here on that counts, and this is kept for its next start.
-     */
+    /** Switches to the keys from the Raft log, and saves this list for the next start. */
     public void keep(final AccessList list) throws IOException {
         lastKnown = null;
         current.countDown();
@@ -109,7 +104,7 @@ public final class NodeAccess {
         DurableFiles.write(nodeDir.resolve(KNOWN_FILE), pages.toByteArray());
     }
 
-    /** Whether it goes by the log within this time, and not by what it knew before its start. */
+    /** Waits until the keys from the Raft log replace the saved ones. Returns false on timeout. */
     public boolean isCurrentWithin(final long ms) {
         try {
             return current.await(ms, TimeUnit.MILLISECONDS);
@@ -138,7 +133,7 @@ public final class NodeAccess {
                     file
                             + " can't be read: until there is a leader, only "
                             + KEY_FILE
-                            + " beside it counts as an operator's key");
+                            + " in that directory is accepted as an operator's key");
             return AccessList.OPEN
                     .add(Grant.of("node", identity().publicKey(), KeyRole.OPERATOR))
                     .require(true);

@@ -16,18 +16,13 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A session of a node with its own cell. A node needs nobody to let it in: it has the challenge
- * sent to its archive's port, where it alone hears it. So a host that replaces another joins with
- * the same settings.
+ * Opens a client session from a node to its own cluster. The node proves its membership by
+ * receiving the challenge on its archive port, so a replacement host needs no prior enrolment.
  */
 public final class NodeSession {
     private NodeSession() {}
 
-    /**
-     * Blocks for seconds at most, and throws where there is no session then.
-     *
-     * @param identity null: without a key.
-     */
+    /** Connects within a few seconds or throws. A null identity connects without a key. */
     public static AeronCluster connect(
             final NodeConfiguration configuration, final Identity identity) {
         final MemberEndpoints self = configuration.self();
@@ -56,8 +51,8 @@ public final class NodeSession {
     }
 
     /**
-     * The member that alone hears a response channel, or {@link Principal#NO_NODE}. Any further
-     * parameter might lead elsewhere.
+     * Returns the member whose archive port is the response channel, or {@link Principal#NO_NODE}.
+     * The match is exact, because an extra parameter could redirect responses.
      */
     static int memberAt(final String responseChannel, final List<MemberEndpoints> members) {
         for (final MemberEndpoints member : members) {

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Decides who gets a session. On the consensus module's thread, but for signatures: each takes
- * milliseconds, and hundreds of them would hold up the leader's heartbeats.
+ * Decides which peers get a session. Runs on the consensus thread, except for signature checks:
+ * each takes milliseconds, so hundreds would delay the leader's heartbeats.
  */
 public final class SessionAuthenticator implements Authenticator {
     public static final String REPLACED_WARNING =
@@ -48,16 +48,13 @@ public final class SessionAuthenticator implements Authenticator {
         private boolean isOperator;
         private int nodeId;
 
-        /** Null: it was not asked to sign, or was told since that it is refused. */
+        /** The challenge to sign, or null if none was sent or the peer has been refused. */
         private byte[] nonce;
 
-        /** Null until it has responded; of null where that proves nothing. */
+        /** Null until the peer responds. Completes with null if the signature is invalid. */
         private CompletableFuture<byte[]> ticketHash;
     }
 
-    /**
-     * @param checker checks signatures.
-     */
     public SessionAuthenticator(
             final NodeConfiguration configuration,
             final NodeAccess access,
@@ -72,7 +69,7 @@ public final class SessionAuthenticator implements Authenticator {
         isOnLoopback = configuration.self().ingress().startsWith("127.0.0.1:");
     }
 
-    /** Whether Aeron's properties name another. */
+    /** Returns whether a system property replaces this authenticator with a custom one. */
     public static boolean isReplaced() {
         return System.getProperty(AUTHENTICATOR_SUPPLIER_PROP_NAME) != null;
     }
@@ -99,10 +96,7 @@ public final class SessionAuthenticator implements Authenticator {
         guard.bindToRequest(sessionId);
     }
 
-    /**
-     * Backup queries and heartbeats have no id. They come by the consensus port, which hears
-     * members alone.
-     */
+    /** Detects backup queries and heartbeats, which arrive on the members-only consensus port. */
     private static boolean isMembersQuery(final long sessionId) {
         return sessionId == Aeron.NULL_VALUE;
     }
@@ -125,7 +119,8 @@ public final class SessionAuthenticator implements Authenticator {
     }
 
     /**
-     * An open cell on loopback spares commands the 0.1 s of a signature that would change nothing.
+     * Returns whether to challenge the peer. If keys are optional, a cluster on loopback skips
+     * signatures that would not change the peer's rights, which saves commands 0.1 s.
      */
     private boolean hasToSign(final Applicant applicant) {
         final AccessList list = access.inForce();
@@ -189,9 +184,7 @@ public final class SessionAuthenticator implements Authenticator {
         return false;
     }
 
-    /**
-     * Workers of earlier releases do not say what they are, so whoever says nothing counts as one.
-     */
+    /** Checks the session limits. Peers without a role count as workers: older ones send none. */
     private boolean hasNoRoom(final Applicant applicant, final Grant grant, final long nowMs) {
         if (applicant.isCaller || grant != null && !grant.tenants().isEmpty()) {
             return callers.isReached(nowMs);
@@ -202,7 +195,7 @@ public final class SessionAuthenticator implements Authenticator {
         return !operates && callers.isReachedForWorkers(nowMs);
     }
 
-    /** It is rejected once it has heard why. */
+    /** Sends the reason for a refusal as a challenge. The peer's response leads to rejection. */
     private static void tell(
             final SessionProxy session, final Applicant applicant, final byte[] why) {
         if (session.challenge(why)) {

@@ -3,9 +3,7 @@ package io.berth.node.aeron;
 import io.berth.node.NodeStartException;
 import java.lang.reflect.Field;
 
-/**
- * Reaches private fields of Aeron where it offers no hook. A missing field stops the node's start.
- */
+/** Accesses Aeron's private fields where it has no hook. A missing field fails the start. */
 public final class AeronFields {
     private AeronFields() {}
 

@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * A follower may hear late what is committed: nobody waits for its answers. It then applies many
- * entries at one go.
+ * Delays commit positions on their way to followers, so that followers apply entries in batches. No
+ * client waits for a follower's output.
  */
 final class CommitCorkRule implements CorkRule {
     static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(8);
 
-    /** It is told at once of so many bytes, as what it has not applied fills its window. */
+    /** An advance across a multiple of this is sent immediately, to free the follower's window. */
     static final int MAX_BYTES = 16 << 10;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * The timers of a consensus module, which can also tell when the next one is due: its thread waits
- * no longer than that. There is one at a time, and now and then one that it has replaced.
+ * The consensus module's timer service, extended to report the next deadline so that the thread can
+ * sleep until then. There is one timer, and occasionally a superseded one.
  */
 public final class DueTimers implements TimerServiceSupplier {
     private static final long NONE = Long.MAX_VALUE;
@@ -33,7 +33,7 @@ public final class DueTimers implements TimerServiceSupplier {
     }
 
     /**
-     * @return the earliest deadline, in cluster time; {@link Long#MAX_VALUE}: there is no timer.
+     * Returns the earliest deadline in cluster time, or {@link Long#MAX_VALUE} if there is none.
      */
     long nextDeadline() {
         return deadlines.isEmpty() ? NONE : deadlines.minValue();

@@ -9,32 +9,28 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * How long a node waits for others in an election: as its settings say, and twice as long after
- * each round that failed, up to {@value #MOST} times. On a machine that is short of processors no
- * node answers within the settings, and rounds would fail without end. With a leader that stays,
- * the settings count again.
+ * Doubles the election timeouts after each failed round, up to {@value #MOST} times the configured
+ * values, and resets them once a leader is stable. Without this, elections on a host that is short
+ * of CPU would fail forever.
  *
- * <p>A vote binds a node for longer than any candidate counts it. A node that had voted and then
- * followed a leader of an older term would confirm entries that the candidate does not have, and
- * that are lost when it wins. The consensus module uses one time-out for both, and would let a node
- * follow any leader after it.
+ * <p>A voter must stay bound to its vote for longer than any candidate counts it. Otherwise the
+ * voter could follow an older leader and acknowledge entries that are lost when the candidate wins.
+ * Aeron uses one timeout for both, so this class sets it per election state.
  *
- * <p>The consensus module reads its context whenever it looks at a time-out of an election. It
- * tells of rounds by what it calls on its thread: it asks {@link #nominations} before a node stands
- * for election, tells {@link #errors} why an election begins or a round fails, and begins each
- * cycle with {@link #onCycle}.
+ * <p>The consensus module rereads the timeouts from its context. It drives this class from its
+ * thread through {@link #nominations}, {@link #errors} and {@link #onCycle}.
  */
 public final class ElectionPatience {
-    /** Most times that the settings are waited for. */
+    /** The maximum multiplier of the configured timeouts. */
     public static final int MOST = 8;
 
-    /** How many times the settings a vote binds. */
+    /** How long a vote binds the voter, in multiples of the configured election timeout. */
     static final int VOTE_BINDS = 2 * MOST;
 
-    /** Longer than any election. */
+    /** A timeout that effectively never expires. */
     private static final long NEVER_NS = TimeUnit.DAYS.toNanos(1);
 
-    /** A leader that is lost sooner was none: the next election goes on with the longer waits. */
+    /** How long a leader must last before the timeouts are reset. */
     static final long CALM_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final ConsensusModule.Context consensus;
@@ -48,8 +44,9 @@ public final class ElectionPatience {
     private long lastRoundNs;
 
     /**
-     * @param consensus with the time-outs of the settings; they are changed in it.
-     * @param expiry ends a node that stood still as a candidate until its votes bound nobody.
+     * Creates the backoff, which modifies the timeouts in {@code consensus}.
+     *
+     * @param expiry stops a node that stalled as a candidate until its votes expired.
      */
     public ElectionPatience(
             final ConsensusModule.Context consensus,
@@ -65,7 +62,7 @@ public final class ElectionPatience {
         lastRoundNs = clock.nanoTime();
     }
 
-    /** Asked once each time that this node is about to stand for election. */
+    /** Wraps the random source, which Aeron calls once before each nomination of this node. */
     public Random nominations(final Random order) {
         return new Random() {
             private static final long serialVersionUID = 1L;
@@ -78,7 +75,7 @@ public final class ElectionPatience {
         };
     }
 
-    /** Told what goes wrong in the consensus module. */
+    /** Wraps the consensus module's error handler to detect failed rounds and lost leaders. */
     public ErrorHandler errors(final ErrorHandler handler) {
         return problem -> {
             if (consensus.electionStateCounter() != null) {
@@ -88,7 +85,7 @@ public final class ElectionPatience {
         };
     }
 
-    /** Sets how long the present state of the election may last. */
+    /** Sets the timeouts for the current election state. Called before each duty cycle. */
     public void onCycle() {
         final Counter state = consensus.electionStateCounter();
         if (state != null) {
@@ -102,7 +99,7 @@ public final class ElectionPatience {
                 Math.max(factor * heartbeatTimeoutNs, hasWinner(state) ? grace.takeoverNs() : 0));
         if (state == ElectionState.CANDIDATE_BALLOT.code()
                 && clock.nanoTime() - lastRoundNs > (VOTE_BINDS - 1) * electionTimeoutNs) {
-            // Nothing else takes back a candidacy.
+            // Stopping the node is the only way to withdraw a candidacy.
             if (consensus.electionTimeoutNs() != NEVER_NS) {
                 consensus.electionTimeoutNs(NEVER_NS);
                 expiry.run();
@@ -113,7 +110,7 @@ public final class ElectionPatience {
         }
     }
 
-    /** The winner's service opens its sessions while the followers join, which slows both down. */
+    /** Returns whether the ballot is decided but the followers are still joining. */
     private static boolean hasWinner(final long state) {
         return state > ElectionState.FOLLOWER_BALLOT.code() && state != ElectionState.CLOSED.code();
     }
@@ -126,9 +123,7 @@ public final class ElectionPatience {
         lastRoundNs = clock.nanoTime();
     }
 
-    /**
-     * @param inElection false: there was a leader; an election may begin with this.
-     */
+    /** Backs off on an error during an election, or resets the timeouts after a stable leader. */
     void onError(final boolean inElection) {
         final long nowNs = clock.nanoTime();
         if (inElection) {

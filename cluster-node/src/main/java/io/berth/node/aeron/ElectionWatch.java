@@ -3,19 +3,19 @@ package io.berth.node.aeron;
 import java.util.Set;
 
 /**
- * Tells an election that will never end from one that takes its time. A node that waits for the log
- * of a leader which has meanwhile given up, or for a replay that its archive has given up, stays in
- * that state: the consensus module has no deadline for it, and takes no other leader's word there.
- * While a log is replayed the commit position moves, but for the moments that a snapshot in it
- * takes; without a majority a node canvasses, however long. A leader is given three times as long
- * as a follower in its replay: it may be waiting for just that follower, which has to be started
- * again first, or both would go at once and leave no majority.
+ * Distinguishes a stuck election from a slow one. Aeron has no timeout for some states, such as
+ * waiting for the log of a leader that has given up, or for an abandoned replay. A state counts as
+ * stuck if neither the commit position nor the applied entries advance. Canvassing never does,
+ * because it lasts as long as there is no majority.
  *
- * <p>Some nodes find their leader again and again and never join it; only a new start helps. Where
- * the consensus module names the cause, {@link TruncationGuard} ends the node at once. One thread.
+ * <p>A replaying follower gets a third of the leader's time. The leader may be waiting for that
+ * follower, and restarting both at once could lose the majority.
+ *
+ * <p>A node that repeatedly fails to join its leader is stuck too; see also {@link
+ * TruncationGuard}. Single-threaded.
  */
 final class ElectionWatch {
-    /** States that only another member's message, or the archive's, ends. */
+    /** The election states for which Aeron has no timeout. */
     private static final Set<String> WITHOUT_DEADLINE =
             Set.of(
                     "LEADER_LOG_REPLICATION",
@@ -26,7 +26,7 @@ final class ElectionWatch {
 
     private static final int FOLLOWER_SHARE = 3;
 
-    /** States of a follower that has a leader and joins its log. */
+    /** The states in which a follower joins its leader's log. */
     private static final Set<String> JOINING =
             Set.of(
                     "FOLLOWER_CATCHUP_INIT",
@@ -35,7 +35,7 @@ final class ElectionWatch {
                     "FOLLOWER_LOG_AWAIT",
                     "FOLLOWER_READY");
 
-    /** Limits for all tries to join together, while the log of this node does not grow. */
+    /** How long repeated joins may make no progress, in multiples of {@code limitNs}. */
     private static final int JOIN_LIMITS = 4;
 
     private final long limitNs;
@@ -47,20 +47,16 @@ final class ElectionWatch {
     private long joiningSinceNs;
     private long lastJoinNs;
 
-    /**
-     * @param limitNs how long a state may last in which nothing moves, in nanoseconds; the replay
-     *     of a follower a third of it.
-     */
+    /** The limit is how long a state may last without progress. */
     ElectionWatch(final long limitNs) {
         this.limitNs = limitNs;
     }
 
     /**
-     * @param electionState name of the state now.
-     * @param commitPosition of this node's log.
-     * @param entries that the service has applied. A replay runs up to a whole term ahead of the
-     *     service, so its position stays the same while a slow service catches up.
-     * @return whether the election has stood still for longer than the limit.
+     * Returns whether the election has made no progress for longer than the limit.
+     *
+     * @param entries the service's applied entries. They count as progress because the commit
+     *     position stands still while a slow service catches up with a replay.
      */
     boolean isStuck(
             final long nowNs,
@@ -98,9 +94,7 @@ final class ElectionWatch {
         return nowNs - sinceNs > limitNs();
     }
 
-    /**
-     * @return how long the state that was seen last may stand still.
-     */
+    /** Returns how long the last observed state may last without progress. */
     long limitNs() {
         if (JOINING.contains(state)) {
             return JOIN_LIMITS * limitNs;
@@ -108,9 +102,6 @@ final class ElectionWatch {
         return "FOLLOWER_REPLAY".equals(state) ? limitNs / FOLLOWER_SHARE : limitNs;
     }
 
-    /**
-     * @return the state that was seen last.
-     */
     String state() {
         return state;
     }

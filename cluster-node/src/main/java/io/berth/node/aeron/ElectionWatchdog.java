@@ -9,10 +9,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has a node end whose election stands still ({@link ElectionWatch}), so that its supervisor starts
- * it again: a new start canvasses, and finds the leader there is. Time counts by the {@link
- * WorkingClock}: on a machine that is too busy another start would only take more of it. Reads
- * counters on a thread of its own, and watches the machine's clock meanwhile.
+ * A background thread that stops the node when its election is stuck ({@link ElectionWatch}), so
+ * that the supervisor restarts it. It uses the {@link WorkingClock}, because a restart would not
+ * help on an overloaded host. The thread also monitors the system clock.
  */
 public final class ElectionWatchdog implements AutoCloseable {
     private static final long INTERVAL_MS = 500;
@@ -45,7 +44,7 @@ public final class ElectionWatchdog implements AutoCloseable {
                 machineClock.look(ctx.log());
                 final NodeStatus status = operations.status();
                 if (!status.isSettled()) {
-                    // Only an election is timed: what the process has used is dear to ask for.
+                    // Reading the CPU time is expensive, so do it only during elections.
                     nowNs = clock.advance(System.nanoTime(), processorNs());
                 }
                 if (watch.isStuck(

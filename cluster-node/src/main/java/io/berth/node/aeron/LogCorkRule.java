@@ -12,8 +12,9 @@ import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 
 /**
- * While no call is queued, the events of workers go to the followers with the next entry: one round
- * of consensus for both. They stand before it in the log, so it finds the slots that they free.
+ * While no call is queued, delays the replication of worker events until the next log entry, so
+ * that both share one consensus round. The events still come first, so that entry sees the slots
+ * that they free.
  */
 final class LogCorkRule implements CorkRule {
     static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -22,9 +23,6 @@ final class LogCorkRule implements CorkRule {
     private final Backoff backoff = new Backoff();
     private final BooleanSupplier hasQueued;
 
-    /**
-     * @param hasQueued whether any call waits in the cell.
-     */
     LogCorkRule(final BooleanSupplier hasQueued) {
         this.hasQueued = hasQueued;
     }

@@ -3,12 +3,12 @@ package io.berth.node.aeron;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long the thread of a member without an election may wait when nothing arrives. A leader has
- * to send its heartbeats in time. A follower only answers them, which it is woken for. Who hears
- * nothing from the others when it should looks twice as often: an election may be due. One thread.
+ * Computes how long an idle member's thread may sleep outside elections. A leader must wake for its
+ * next heartbeat, whereas a follower is woken by messages. A member whose peers are overdue polls
+ * twice per heartbeat interval, as an election may be due. Single-threaded.
  */
 final class MemberPace {
-    /** Timed waits are counted in whole milliseconds, and must not end too soon. */
+    /** Added to waits, which are rounded down to whole milliseconds. */
     private static final long ROUNDING_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final long intervalNs;
@@ -22,9 +22,6 @@ final class MemberPace {
     private long heartbeatNs;
     private long position = -1;
 
-    /**
-     * @param heartbeatIntervalNs of a leader.
-     */
     MemberPace(final long heartbeatIntervalNs) {
         intervalNs = heartbeatIntervalNs;
         lookNs = heartbeatIntervalNs / 2;
@@ -32,22 +29,19 @@ final class MemberPace {
         newcomerNs = 10 * heartbeatIntervalNs;
     }
 
-    /** Another member has sent a heartbeat, an answer to one, or a piece of the log. */
+    /** Records that another member sent a heartbeat, an acknowledgement or log data. */
     void onMember(final long nowNs) {
         isHeard = true;
         heardNs = nowNs;
     }
 
-    /** Somebody begins to speak to this member: his session is opened in steps of its own time. */
+    /** Records a new peer. Opening its session takes timed steps, so polling speeds up. */
     void onNewcomer(final long nowNs) {
         isJoined = true;
         joinedNs = nowNs;
     }
 
-    /**
-     * @param nowNs of the clock of all these times, after a turn that found nothing to do.
-     * @param commitPosition that the others were told if this member leads.
-     */
+    /** Returns how long the thread may sleep after a duty cycle that found no work. */
     long longestWaitNs(final long nowNs, final boolean leads, final long commitPosition) {
         final long heartbeatWaitNs = untilHeartbeatNs(nowNs, commitPosition);
         isHeard = isHeard && nowNs - heardNs < lateNs;
@@ -58,9 +52,7 @@ final class MemberPace {
         return leads ? heartbeatWaitNs : Math.max(lookNs, heardNs + lateNs - nowNs);
     }
 
-    /**
-     * A leader sends the commit position when it has moved, and when it has not for an interval.
-     */
+    /** Returns the time until the next heartbeat. A new commit position counts as a heartbeat. */
     private long untilHeartbeatNs(final long nowNs, final long commitPosition) {
         if (commitPosition != position || nowNs - heartbeatNs >= intervalNs) {
             position = commitPosition;

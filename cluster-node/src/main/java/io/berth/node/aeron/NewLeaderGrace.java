@@ -23,7 +23,7 @@ import org.agrona.concurrent.NanoClock;
  * detection of a second failure that directly follows an election. Runs on the consensus thread.
  */
 public final class NewLeaderGrace {
-    /** About ten times what a session takes on an idle machine. */
+    /** The grace per session: about ten times the time to open one on an idle machine. */
     static final long PER_SESSION_NS = TimeUnit.MILLISECONDS.toNanos(30);
 
     private final IntSupplier sessions;
@@ -74,9 +74,8 @@ public final class NewLeaderGrace {
     }
 
     /**
-     * The service opens its publications one at a time. If the consensus module accepted new
-     * sessions meanwhile, each of them would wait behind a flood of requests from peers that get no
-     * response.
+     * Waits for the service to open its publications, which it does one at a time. New sessions
+     * accepted meanwhile would queue behind a flood of retried connect requests.
      */
     private void awaitService() {
         final long deadlineNs = clock.nanoTime() + takeoverNs() / 2 - heartbeatTimeoutNs;
@@ -85,16 +84,13 @@ public final class NewLeaderGrace {
         }
     }
 
-    /**
-     * @param assumeHeartbeat makes the consensus module believe that it has just heard its peers.
-     * @param idleOnce runs the media driver, if it shares this thread.
-     */
+    /** Sets the hooks that fake a heartbeat from the peers and that run the driver once. */
     void install(final LongConsumer assumeHeartbeat, final Runnable idleOnce) {
         heartbeat = assumeHeartbeat;
         idle = idleOnce;
     }
 
-    /** The consensus module reads its timeout only once, so this sets its timestamps instead. */
+    /** Installs hooks that refresh the module's timestamps, as it reads its timeout only once. */
     public void install(final ConsensusModule module) {
         final ConsensusModule.Context context = module.context();
         final Object agent = AeronFields.read(module, "conductor");

@@ -4,10 +4,7 @@ import io.aeron.cluster.service.ClusterClock;
 import io.berth.transport.ProcessClock;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The clock of a leader: nanoseconds since 1970 by the {@link ProcessClock}. Read in every duty
- * cycle; unlike the cluster library's, it makes no object each time.
- */
+/** Cluster time in nanoseconds since 1970. Unlike Aeron's clock, it does not allocate. */
 public final class NodeClock implements ClusterClock {
     private final ProcessClock clock = ProcessClock.INSTANCE;
 

@@ -15,13 +15,10 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * How the two threads of a node of profile {@code dev} wait: that of driver, archive and consensus
- * module for its sockets and for the service, and the service for entries that are committed.
- *
- * <p>An election has steps of its own time, and tells the service things that are not in the log:
- * both look often as long as there is one.
- *
- * <p>Else the node's thread waits until a heartbeat ({@link MemberPace}) or a timer is due.
+ * The idle strategies for the two threads of profile {@code dev}. The node's thread blocks on its
+ * sockets until a heartbeat ({@link MemberPace}) or timer is due, and the service's thread blocks
+ * until entries are committed. Both poll frequently during elections, which have timed steps and
+ * send the service messages outside the log.
  */
 public final class NodeWaits implements AutoCloseable {
     private static final long SERVICE_LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -33,20 +30,17 @@ public final class NodeWaits implements AutoCloseable {
     private volatile Counter electionState;
     private volatile BooleanSupplier hasQueued = () -> true;
 
-    // Of the node's thread.
+    // Owned by the node's thread.
     private Counter role;
     private Counter commitPosition;
     private long toldPosition;
     private int consensusStreamId;
     private int logStreamId;
 
-    /**
-     * @param heartbeatIntervalNs of a leader, whose heartbeats must not be late.
-     */
     public NodeWaits(final long heartbeatIntervalNs) {
         pace = new MemberPace(heartbeatIntervalNs);
         node.listener(new Arrivals());
-        // The log alone has its destinations set by hand.
+        // Only the log channel uses manual control mode.
         node.corkRules(
                 channel ->
                         channel.isManualControlMode()
@@ -54,17 +48,17 @@ public final class NodeWaits implements AutoCloseable {
                                 : new CommitCorkRule());
     }
 
-    /** Says, to the node's thread, whether any call waits in the cell. */
+    /** Sets how the node's thread finds out whether any call is queued. */
     public void hasQueued(final BooleanSupplier ofService) {
         hasQueued = ofService;
     }
 
-    /** Of the consensus module. */
+    /** Returns the timer service for the consensus module. */
     public DueTimers timers() {
         return timers;
     }
 
-    /** Wakes the service, although the log has nothing new for it. */
+    /** Wakes the service's thread even if there is no new log entry. */
     public void interruptServiceWait() {
         service.wake();
     }
@@ -73,7 +67,7 @@ public final class NodeWaits implements AutoCloseable {
         return node;
     }
 
-    /** On the node's thread, before its first turn. */
+    /** Attaches the consensus module's counters. Call this before the first duty cycle. */
     public void follow(final ConsensusModule.Context consensus) {
         commitPosition = consensus.commitPositionCounter();
         role = consensus.clusterNodeRoleCounter();
@@ -82,12 +76,12 @@ public final class NodeWaits implements AutoCloseable {
         electionState = consensus.electionStateCounter();
     }
 
-    /** On the node's thread, after its last turn. */
+    /** Detaches the counters. Call this on the node's thread after the last duty cycle. */
     public void unfollow() {
         electionState = null;
     }
 
-    /** Of the node's thread. */
+    /** Returns an idle strategy for the node's thread. */
     public IdleStrategy ofNode(final SetupRepeater setupRepeater) {
         return setupRepeater.pollingWhileIdle(
                 new WaitingIdleStrategy(
@@ -99,7 +93,7 @@ public final class NodeWaits implements AutoCloseable {
                         this::wakeService));
     }
 
-    /** Of the service's thread. */
+    /** Returns an idle strategy for the service's thread. */
     public IdleStrategy ofService() {
         return new WaitingIdleStrategy(
                 service,
@@ -107,7 +101,7 @@ public final class NodeWaits implements AutoCloseable {
                 node::wake);
     }
 
-    /** Of whoever asks the driver for something. */
+    /** Returns an idle strategy that wakes the driver, for clients that wait for it. */
     public IdleStrategy ofDriversClient() {
         return new WakingIdleStrategy(node);
     }
@@ -119,7 +113,7 @@ public final class NodeWaits implements AutoCloseable {
             return longestNs;
         }
         final long untilTimerNs = timers.nextDeadline() - ProcessClock.INSTANCE.timeNs();
-        // A wait of less than a millisecond is over at once.
+        // Pad the wait, because one under a millisecond returns immediately.
         return Math.min(longestNs, Math.max(0, untilTimerNs) + WaitingIdleStrategy.SHORT_NS);
     }
 
@@ -140,7 +134,7 @@ public final class NodeWaits implements AutoCloseable {
         }
     }
 
-    /** After the driver. */
+    /** Must be called after the driver has closed. */
     @Override
     public void close() {
         node.close();

@@ -5,11 +5,9 @@ import io.berth.node.FailoverTimings;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has a node that stood still hear the others before it judges them. The consensus module looks at
- * its time-outs before it reads what has come: after a pause of its own it would take a leader for
- * dead whose heartbeats wait in its sockets, and after one of the whole machine everybody would. So
- * for two heartbeats a pause counts as one heartbeat in the time that a cycle of the module begins
- * with. One thread.
+ * Hides a process pause from the consensus module for two heartbeat intervals, during which the
+ * pause counts as one interval. The module checks timeouts before it reads its sockets, so it would
+ * otherwise declare a leader dead whose heartbeats are waiting there. Single-threaded.
  */
 public final class PatientClock implements ClusterClock {
     private final ClusterClock clock;
@@ -21,9 +19,9 @@ public final class PatientClock implements ClusterClock {
     private long lateUntilNs;
 
     /**
-     * @param clock in nanoseconds.
-     * @param timings half the time-out of heartbeats is a pause.
-     * @param cycle is told of each cycle before it begins.
+     * Wraps a nanosecond clock. A gap above half the heartbeat timeout counts as a pause.
+     *
+     * @param cycle runs before each duty cycle of the consensus module.
      */
     public PatientClock(
             final ClusterClock clock, final FailoverTimings timings, final Runnable cycle) {

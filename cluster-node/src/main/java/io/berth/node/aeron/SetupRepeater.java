@@ -18,29 +18,23 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Takes 0.1 s out of every election: lets a follower join the log of a new leader as soon as it
- * listens.
+ * Shortens each election by 0.1 s by repeating the SETUP frame of the new leader's log.
  *
- * <p>A receiver joins a stream when it gets a SETUP frame. The driver sends the first one as soon
- * as the log's publication is there, which is before any destination is, and the next one 100 ms
- * later (a constant of the driver); a follower needs a few milliseconds to listen, and would wait
- * for that next one. Here the same bytes are sent a few times in between. A receiver that has
- * joined drops them, as it drops those that the driver sends for others.
+ * <p>A follower joins the log when it receives a SETUP frame. The driver sends the first one before
+ * any follower listens and the next one a fixed 100 ms later, so this class resends the frame in
+ * between. Receivers that have joined ignore the duplicates.
  *
- * <p>Only for publications with destinations set by hand, which is the log. All of it but the end
- * of an endpoint happens on the thread of the driver's sender: {@link #poll} has to be called
- * there.
+ * <p>This applies only to publications in manual control mode, that is, to the log. {@link #poll}
+ * must be called on the driver's sender thread.
  */
 public final class SetupRepeater implements SendChannelEndpointSupplier {
-    /** When after the driver's own frame, in milliseconds; nothing after its next one. */
+    /** The resend times, in milliseconds after the driver's own SETUP frame. */
     private static final long[] AFTER_MS = {2, 5, 10, 15, 20, 30, 40, 55, 70, 85};
 
     private final List<Endpoint> pending = new ArrayList<>();
     private final SocketWaiter waiter;
 
-    /**
-     * @param waiter of the thread that runs the driver, null: it polls.
-     */
+    /** The waiter belongs to the driver's thread, and is null if that thread polls. */
     public SetupRepeater(final SocketWaiter waiter) {
         this.waiter = waiter;
     }
@@ -55,12 +49,7 @@ public final class SetupRepeater implements SendChannelEndpointSupplier {
                 : new DrainingSendEndpoint(channel, statusIndicator, context, waiter);
     }
 
-    /**
-     * Sends what is due.
-     *
-     * @param nowNs on the driver's clock.
-     * @return a measure of work done.
-     */
+    /** Sends the frames that are due by the driver's clock, and returns their number. */
     int poll(final long nowNs) {
         int work = 0;
         for (int i = pending.size() - 1; i >= 0; i--) {
@@ -73,17 +62,16 @@ public final class SetupRepeater implements SendChannelEndpointSupplier {
         return work;
     }
 
-    /** Whether something will be due within milliseconds. */
+    /** Returns whether any resend is still scheduled. */
     boolean isPending() {
         return !pending.isEmpty();
     }
 
-    /** Polls whenever the thread of this strategy idles. */
+    /** Wraps an idle strategy so that it calls {@link #poll} whenever its thread idles. */
     public IdleStrategy pollingWhileIdle(final IdleStrategy strategy) {
         return new PollingIdleStrategy(strategy);
     }
 
-    /** Whether a frame of the driver is a SETUP frame. */
     static boolean isSetup(final ByteBuffer frame) {
         final int position = frame.position();
         return frame.remaining() == SetupFlyweight.HEADER_LENGTH

@@ -9,10 +9,9 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.SemanticVersion;
 
 /**
- * Has Aeron ask {@link TermVersion#major} whether a log or a snapshot is of a version that this
- * node can follow. Aeron 1.51 compares the major numbers of {@link SemanticVersion} and lets nobody
- * change that, so its check is loaded with the other name in it; from 1.52 on it is a setting,
- * {@code VersionValidator}.
+ * Patches Aeron's version check for logs and snapshots to call {@link TermVersion#major} instead of
+ * {@link SemanticVersion#major}. Aeron 1.51 has no hook, so the class is loaded with the name
+ * replaced. Aeron 1.52 adds the setting {@code VersionValidator}.
  */
 public final class TermVersionCheck {
     private static final String CHECK = "/io/aeron/cluster/AppVersionValidator.class";
@@ -20,9 +19,8 @@ public final class TermVersionCheck {
     private TermVersionCheck() {}
 
     /**
-     * Has to come before Aeron's own check is loaded.
-     *
-     * @return false where it came too late: this process then ends at a term of another level.
+     * Installs the patch. Returns false if Aeron's class is already loaded, in which case the node
+     * exits when the feature level changes.
      */
     public static boolean install() {
         try (InputStream in = TimerService.class.getResourceAsStream(CHECK)) {
@@ -43,7 +41,7 @@ public final class TermVersionCheck {
         return type.getName().replace('.', '/');
     }
 
-    /** Names stand in a class file as their length in two bytes and their text. */
+    /** Replaces a name in a class file, which stores it as a two-byte length and the text. */
     private static byte[] replace(final byte[] classFile, final String name, final String by) {
         return new String(classFile, StandardCharsets.ISO_8859_1)
                 .replace(

@@ -9,10 +9,9 @@ import java.util.regex.Pattern;
 import org.agrona.ErrorHandler;
 
 /**
- * Restarts a node that cuts entries off its log which it has applied already. In an election of a
- * whole cell nodes may replay entries that only the last leader had written; if another node wins
- * after all, its log is shorter. The consensus module cuts the log but cannot take the entries
- * back, and never joins the new leader.
+ * Restarts a node whose log is truncated below the position that it has applied. After a full
+ * cluster restart, a node may replay uncommitted entries that the new leader lacks. Aeron then
+ * truncates the log but cannot undo the entries, and the node would never join the leader.
  */
 public final class TruncationGuard {
     private static final Pattern TRUNCATION =
@@ -23,11 +22,7 @@ public final class TruncationGuard {
     private final Runnable restartHook;
     private final Consumer<String> log;
 
-    /**
-     * @param appliedPosition how far the log has been applied.
-     * @param listener is told the new end of the log.
-     * @param restartHook restarts the node.
-     */
+    /** The listener receives the new end position after each truncation. */
     public TruncationGuard(
             final LongSupplier appliedPosition,
             final LongConsumer listener,
@@ -39,7 +34,7 @@ public final class TruncationGuard {
         this.log = log;
     }
 
-    /** Told what goes wrong in the consensus module, on its thread. */
+    /** Wraps the consensus module's error handler, through which Aeron reports truncations. */
     public ErrorHandler errors(final ErrorHandler handler) {
         return problem -> {
             handler.onError(problem);
@@ -59,9 +54,9 @@ public final class TruncationGuard {
             log.accept(
                     "the log of the new leader ends at "
                             + position
-                            + ", this node has applied it up to "
+                            + ", but this node has applied entries up to "
                             + applied
-                            + ": it restarts");
+                            + ": restarting");
             restartHook.run();
         }
     }

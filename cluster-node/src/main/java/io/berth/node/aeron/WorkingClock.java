@@ -1,29 +1,24 @@
 package io.berth.node.aeron;
 
 /**
- * Time that goes by only as far as a process has the processor: on a machine that lets it wait, a
- * node that seems to stand still may just not have had its turn. One thread.
+ * A clock that advances only while the process gets CPU time, so that a starved node is not
+ * mistaken for a stuck one. Single-threaded.
  */
 final class WorkingClock {
-    /** A node that waits for others still takes some 4 % of a processor to look for them. */
+    /** The maximum ratio of elapsed time to CPU time. A waiting node uses about 4 % of a CPU. */
     private static final long LEAST_SHARE = 30;
 
     private long wallNs;
     private long processorNs;
     private long nowNs;
 
-    /**
-     * @param startWallNs any monotonic time.
-     * @param startProcessorNs processor time of the process so far.
-     */
+    /** Starts the clock from a monotonic time and the process's current CPU time. */
     WorkingClock(final long startWallNs, final long startProcessorNs) {
         wallNs = startWallNs;
         processorNs = startProcessorNs;
     }
 
-    /**
-     * @return time since the start, at most thirty times the processor time since then.
-     */
+    /** Returns the time since the start, with each step capped at 30 times the CPU time used. */
     long advance(final long newWallNs, final long newProcessorNs) {
         nowNs +=
                 Math.max(

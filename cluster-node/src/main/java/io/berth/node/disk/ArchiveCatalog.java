@@ -26,7 +26,7 @@ import org.agrona.BitUtil;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A copy in memory of the file in which the archive lists its recordings. */
+/** An in-memory copy of the archive's catalog, the file that lists its recordings. */
 public final class ArchiveCatalog {
     static final String FILE = "archive.catalog";
 
@@ -73,7 +73,7 @@ public final class ArchiveCatalog {
                         && header.alignment() == ALIGNMENT,
                 "its header is invalid");
         nextId = header.nextRecordingId() < MAX_IDS ? header.nextRecordingId() : 0;
-        // A power loss can tear the last entry. Whoever needs a lost entry reports the damage.
+        // A power loss can tear the last entry. That counts as damage only if the entry is needed.
         long lastId = -1;
         while (hasEntryAfter(lastId)) {
             final Recording recording = recordingAt(end);
@@ -159,7 +159,7 @@ public final class ArchiveCatalog {
         }
     }
 
-    /** After a crash, the archive of an older release sets the end but not the checksum. */
+    /** Also accepts a checksum from before the stop, which older releases leave after a crash. */
     private boolean hasChecksum(final int offset) {
         final int stored = entry(offset).checksum();
         final byte[] copy =

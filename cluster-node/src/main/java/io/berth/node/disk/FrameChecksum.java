@@ -6,10 +6,9 @@ import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The CRC-32C that the archive stores with each frame and each entry of its catalog. Aeron passes
- * only the payload, but both kinds of record have a header of 32 bytes directly before it. This
- * checksum also covers the length and the flags in that header, which are the fields that cannot be
- * derived from the position. It is safe for use by several threads.
+ * The CRC-32C that the archive stores with each frame and catalog entry. Aeron passes only the
+ * payload, but this also covers the length and flags in the preceding 32-byte header, which cannot
+ * be derived from the position. Thread-safe.
  */
 public final class FrameChecksum implements Checksum {
     static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;

@@ -34,7 +34,7 @@ public final class LogSync {
         return mark.position();
     }
 
-    /** Whether a term or a snapshot has been added that the mark does not cover. */
+    /** Returns whether a term or snapshot has been added since the last sync mark. */
     public synchronized boolean hasNewEntries() {
         return TermList.file(nodeDir).toFile().length() != listLength;
     }
@@ -42,8 +42,8 @@ public final class LogSync {
     /**
      * Syncs up to a position that is committed and recorded on this node.
      *
-     * @throws SyncFailedException if the disk has not taken the data, now or earlier: a retry would
-     *     succeed without having written it. After any other failure a retry is safe.
+     * @throws SyncFailedException if this or an earlier fsync failed, since a retry would falsely
+     *     report success. Any other failure is safe to retry.
      */
     public synchronized void sync(final long committed) throws IOException {
         if (failedSync != null) {
@@ -77,7 +77,7 @@ public final class LogSync {
     private SyncMark syncEntries(final long position) throws IOException {
         final long length = TermList.file(nodeDir).toFile().length();
         final TermList terms = TermList.read(nodeDir);
-        // Otherwise the new checksum would cover up damage.
+        // Verify first, or the new checksum would hide existing damage.
         terms.verify(mark);
         if (terms.lastTerm() == null) {
             return mark;
@@ -104,16 +104,16 @@ public final class LogSync {
     }
 
     /**
-     * Moves the mark back after a new leader has cut this node's log. That happens when the others
-     * have lost the end of theirs in a power loss.
+     * Moves the sync mark back after a new leader has truncated this node's log, which happens if
+     * the other nodes lost their log tails in a power loss.
      *
-     * @throws DamageException if a snapshot holds entries that were cut.
+     * @throws DamageException if a snapshot includes truncated entries.
      */
     public synchronized void truncatedTo(final long position) throws IOException {
         final TermList terms = TermList.read(nodeDir);
         if (terms.snapshots().keySet().stream().anyMatch(snapshot -> snapshot > position)) {
             throw terms.damage(
-                    "it names a snapshot beyond position "
+                    "it lists a snapshot beyond position "
                             + position
                             + ", where the log of the leader ends");
         }

@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import org.agrona.BitUtil;
 
 /**
- * A stream in the archive: the log, or one of the two parts of a snapshot.
+ * An archive recording: the Raft log, or one of the two parts of a snapshot.
  *
- * @param stop is negative while the stream is recorded, and after a crash.
+ * @param stop the end position, which is negative during recording and after a crash.
  */
 record Recording(
         Path directory,
@@ -47,7 +47,7 @@ record Recording(
             try {
                 DurableFiles.sync(segment(base));
             } catch (final NoSuchFileException ignored) {
-                // Only what a newer snapshot covers is purged.
+                // The segment was purged, so a newer snapshot covers it.
             }
         }
     }

@@ -22,7 +22,7 @@ final class RecordingScanner {
     /** What a scan does with a frame whose checksum does not match. */
     enum Mismatch {
         STOP,
-        /** The frame may be from a release that wrote no checksums. */
+        /** Accepts the frame, which may come from a release that wrote no checksums. */
         ACCEPT,
         ADD_CHECKSUM
     }
@@ -30,10 +30,10 @@ final class RecordingScanner {
     /**
      * The result of a scan.
      *
-     * @param position where it ended.
-     * @param messageEnd the end of the last whole message.
-     * @param problem why it ended before its limit, or null.
-     * @param lacksChecksums whether a release without checksums has written some of the frames.
+     * @param position the position at which the scan stopped.
+     * @param messageEnd the end of the last complete message.
+     * @param problem the reason for stopping early, or null.
+     * @param lacksChecksums whether some frames were written by a release without checksums.
      */
     record Scan(long position, long messageEnd, String problem, boolean lacksChecksums) {}
 
@@ -53,7 +53,7 @@ final class RecordingScanner {
     private long lastMismatch;
     private String problem;
 
-    /** Reads a part of a file, and returns how many bytes there were. */
+    /** Reads part of a file and returns the number of bytes read. */
     interface SegmentReader {
         int read(Path file, long offset, byte[] into, int length) throws IOException;
     }
@@ -95,7 +95,7 @@ final class RecordingScanner {
                 position, isTorn ? endBeforeLastMessage : messageEnd, problem, lacksChecksums);
     }
 
-    /** Throws unless all frames between the two positions are whole. */
+    /** Throws unless all frames between the two positions are intact. */
     void verify(final Recording of, final long from, final long to) throws IOException {
         final Scan scan = scan(of, from, to, Mismatch.STOP);
         if (scan.position < to) {
@@ -176,7 +176,7 @@ final class RecordingScanner {
         return true;
     }
 
-    /** The stream id is not checked: a replay overwrites it. */
+    /** Checks the predictable header fields, except the stream id, which a replay overwrites. */
     private boolean hasExpectedFields(final int at, final int termOffset) {
         return bytes[at + DataHeaderFlyweight.VERSION_FIELD_OFFSET]
                         == DataHeaderFlyweight.CURRENT_VERSION

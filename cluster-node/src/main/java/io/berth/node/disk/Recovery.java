@@ -21,14 +21,14 @@ import java.util.function.Consumer;
  * Nothing is changed before all checks have passed, and an interrupted recovery can run again.
  */
 public final class Recovery {
-    /** Exists while checksums are added, when old and new frames may lie in any order. */
+    /** A marker file that exists while checksums are being added to old frames. */
     private static final String ADDING_CHECKSUMS = "adding-checksums";
 
     private static final int SNAPSHOT_PARTS = 2;
 
-    /** Who has the data, which decides how much may be given up to keep the rest. */
+    /** The owner of the data, which determines how much damage is tolerated. */
     private enum Holder {
-        /** Other nodes have a better copy of anything that is damaged. */
+        /** A node with peers, from which it can fetch anything that is damaged. */
         MEMBER,
         ONLY_NODE,
         BACKUP
@@ -59,12 +59,12 @@ public final class Recovery {
     }
 
     /**
-     * Prepares the data of a node for its start.
+     * Recovers a node's data before its start.
      *
      * @param isOnlyNode whether no other node has a copy.
-     * @param log takes one line for each thing that was given up.
+     * @param log receives one line for each piece of data that is discarded.
      * @return whether the node had crashed, so that it may have lost the end of its log.
-     * @throws DamageException if synced data is damaged. Nothing was changed then.
+     * @throws DamageException if synced data is damaged, in which case nothing was changed.
      */
     public static boolean run(
             final Path nodeDir, final boolean isOnlyNode, final Consumer<String> log)
@@ -73,7 +73,7 @@ public final class Recovery {
                 new Recovery(nodeDir, isOnlyNode ? Holder.ONLY_NODE : Holder.MEMBER);
         if (recovery.hasArchive()) {
             recovery.inspect();
-            // The time of the last write tells for how long the node has been away.
+            // Preserve modification times, which show how long the node was down.
             final Map<Path, FileTime> written = new HashMap<>();
             for (final Path file : recovery.segments()) {
                 written.put(file, Files.getLastModifiedTime(file));
@@ -93,7 +93,7 @@ public final class Recovery {
         new Recovery(directory, Holder.BACKUP).inspect();
     }
 
-    /** A power loss during the very first start can leave a catalog that is still blank. */
+    /** Returns whether there is an archive. Deletes what an interrupted first start left behind. */
     private boolean hasArchive() throws IOException {
         if (Files.exists(SyncMark.file(nodeDir)) || !segments().isEmpty()) {
             return true;
@@ -143,7 +143,7 @@ public final class Recovery {
         }
     }
 
-    /** The only node carries on where the rest of its data allows it. */
+    /** Logs the damage and continues in a single-node cluster, and otherwise throws it. */
     private void tolerate(final DamageException damage) throws DamageException {
         if (holder != Holder.ONLY_NODE) {
             throw damage;
@@ -166,7 +166,7 @@ public final class Recovery {
         }
     }
 
-    /** Returns the positions of the snapshots that are whole, the newest first. */
+    /** Returns the positions of the intact snapshots, newest first. */
     private List<Long> inspectSnapshots() throws IOException {
         final List<Long> whole = new ArrayList<>();
         for (final Map.Entry<Long, List<Entry>> snapshot : terms.snapshots().entrySet()) {
@@ -186,7 +186,7 @@ public final class Recovery {
                 }
             } catch (final DamageException damage) {
                 if (mark != null && newest(whole, mark.position()) > 0) {
-                    continue; // the start does not need it, so it is left to the scrub
+                    continue; // a newer snapshot is intact, so the scrub can report this one later
                 }
                 final boolean wasSynced =
                         mark == null
@@ -208,7 +208,7 @@ public final class Recovery {
 
     private void inspectSnapshot(final Recording part) throws IOException {
         final Scan scan = scan(part, part.start(), Math.max(part.start(), part.stop()));
-        // A crash may come before the archive has noted the end.
+        // A crash can leave the snapshot without a stop position.
         if (!part.isStopped() || scan.position() < part.stop()) {
 
             throw RecordingScanner.damage(part, scan);
@@ -222,7 +222,7 @@ public final class Recovery {
                 Math.max(
                         log.start(),
                         newest(snapshots, mark == null ? limit : Math.min(synced, limit)));
-        // A start does not need the older part, so its damage is left to the scrub.
+        // Older log is scanned only to add missing checksums. The scrub reports its damage.
         if (holder != Holder.BACKUP && (mark == null || isAddingChecksums())) {
             scan(log, log.start(), from);
         }
@@ -241,7 +241,7 @@ public final class Recovery {
         }
         if (newest(snapshots, end) < log.start()) {
             throw terms.damage(
-                    "it names no whole snapshot from which the log at position "
+                    "it lists no intact snapshot from which the log at position "
                             + log.start()
                             + " continues");
         }
@@ -251,7 +251,7 @@ public final class Recovery {
         return snapshots.stream().filter(position -> position <= upTo).findFirst().orElse(0L);
     }
 
-    /** Scans as far as the frames are whole, and notes whether they need checksums. */
+    /** Scans up to the first damaged frame, and notes the ranges that lack checksums. */
     private Scan scan(final Recording recording, final long from, final long to)
             throws IOException {
         final Scan strict = scanner.scan(recording, from, to, Mismatch.STOP);
@@ -275,7 +275,7 @@ public final class Recovery {
         return Files.exists(archiveDir.resolve(ADDING_CHECKSUMS));
     }
 
-    /** The last run may have ended with a failed sync, whose pages exist only in the cache. */
+    /** Rewrites unsynced data, which after a failed fsync may exist only in the page cache. */
     private void rewriteUnsynced() throws IOException {
         final boolean isAll = isAddingChecksums();
         if (log == null || mark == null && !isAll) {
@@ -321,7 +321,7 @@ public final class Recovery {
         catalog.save();
         DurableFiles.syncTree(archiveDir);
         if (log != null) {
-            // The end of the log may be uncommitted, so a new leader may still have it cut.
+            // Leave the log's tail unmarked: it may be uncommitted, and a leader may truncate it.
             final TermList now = TermList.read(nodeDir);
             final long newestSnapshot = now.snapshots().keySet().stream().findFirst().orElse(0L);
             new LogSync(nodeDir, 0)

@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.agrona.BitUtil;
 
-/** One slow pass over all synced data of a running node. It reads past the page cache if it can. */
+/** Verifies all synced data of a running node, bypassing the page cache if possible. */
 public final class Scrub {
     private static final int BLOCK = 4096;
 
@@ -20,7 +20,7 @@ public final class Scrub {
     private final ByteBuffer aligned =
             ByteBuffer.allocateDirect((1 << 20) + 3 * BLOCK).alignedSlice(BLOCK);
 
-    /** Is called before each read of at most 1 MiB. It waits, or throws to end the pass. */
+    /** A throttle that is called before each read of up to 1 MiB. It may throw to abort. */
     public interface Pace {
         void beforeRead() throws IOException;
     }
@@ -31,10 +31,10 @@ public final class Scrub {
     }
 
     /**
-     * Makes a pass.
+     * Runs one pass.
      *
-     * @throws DamageException also if a purge or a write ran at the same time, so only the same
-     *     finding in two passes is certain.
+     * @throws DamageException on damage, but also on a race with a purge or write, so only a
+     *     finding that recurs in a second pass is certain.
      */
     public void run() throws IOException {
         final SyncMark mark = SyncMark.read(nodeDir);
@@ -50,7 +50,7 @@ public final class Scrub {
             return;
         }
         VoteFile.verify(nodeDir, mark.vote(), lastTerm.termId());
-        // Only older snapshots are purged.
+        // The newest snapshot must exist, because only older ones are purged.
         for (final Entry part : terms.snapshots().values().stream().findFirst().orElse(List.of())) {
             if (part.index() < mark.entries()) {
                 catalog.require(part.recordingId());

@@ -11,10 +11,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * What a node knows to be on its disk. Anything beyond it may be lost in a power loss, while a
- * fault within it is damage. The file is smaller than a sector, so a write in place is atomic.
+ * Records how much of a node's data is synced. A power loss may destroy data beyond the mark, but a
+ * fault before it is damage. The file fits in a sector, so overwriting it is atomic.
  *
- * @param position up to which the log is synced.
+ * @param position the position up to which the log is synced.
  * @param entries how many entries of the {@link TermList} are synced, with their snapshots.
  * @param vote the newest term in which the node has voted, or -1.
  */
@@ -22,10 +22,7 @@ record SyncMark(long position, int entries, int entriesChecksum, long vote) {
     private static final int CHECKED_LENGTH = 24;
     private static final int LENGTH = CHECKED_LENGTH + Integer.BYTES;
 
-    /**
-     * It lies in the archive, so that a release which does not know it still replaces both
-     * together.
-     */
+    /** Returns the path. It is inside the archive, so older releases replace both together. */
     static Path file(final Path nodeDir) {
         return nodeDir.resolve("archive").resolve("synced");
     }

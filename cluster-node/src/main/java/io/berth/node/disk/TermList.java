@@ -26,9 +26,7 @@ final class TermList {
     private static final int ENTRY_LENGTH = 64;
     private static final long UNKNOWN = -1;
 
-    /**
-     * @param position of a snapshot; for a term, where it ends, or -1.
-     */
+    /** A term or snapshot part. {@code position} is the snapshot's, or the term's end or -1. */
     record Entry(
             int index,
             long recordingId,
@@ -45,7 +43,7 @@ final class TermList {
             return type == RecordingLog.ENTRY_TYPE_SNAPSHOT;
         }
 
-        /** Returns how long the log must be for the entry to make sense. */
+        /** Returns the minimum log length for which this entry is valid. */
         long needs() {
             return isTerm() ? termBase : position;
         }
@@ -95,7 +93,7 @@ final class TermList {
                 .orElse(null);
     }
 
-    /** A power loss can leave a blank entry, which looks like a first term. */
+    /** Excludes blank entries left by a power loss, which would look like term 0. */
     private boolean isTerm(final Entry entry) {
         return entry.isTerm() && entry.serviceId == UNKNOWN;
     }
@@ -148,7 +146,7 @@ final class TermList {
         return new DamageException(file, problem);
     }
 
-    /** Returns the content without these entries and all that lie beyond the end of the log. */
+    /** Returns the file's content without the dropped entries and those beyond the log's end. */
     byte[] without(final Collection<Entry> dropped, final long logEnd) {
         final List<Entry> kept =
                 entries.stream()
@@ -178,7 +176,7 @@ final class TermList {
         return out.array();
     }
 
-    /** Whether the file holds just this. */
+    /** Returns whether the file has exactly this content. */
     boolean has(final byte[] content) {
         return Arrays.equals(bytes.array(), content) && file.toFile().length() == content.length;
     }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 final class VoteFile {
     static final long NONE = -1;
 
-    /** Each ballot takes one term, and the sync mark follows each election. */
+    /** The most terms by which a vote can plausibly be ahead of the sync mark. */
     private static final long MAX_BALLOTS = 1_000;
 
     private VoteFile() {}
@@ -26,17 +26,18 @@ final class VoteFile {
         try (NodeStateFile state = new NodeStateFile(file.getParent().toFile(), false, 0)) {
             return state.candidateTerm().candidateTermId();
         } catch (final RuntimeException unreadable) {
-            throw new DamageException(file, "it holds no vote");
+            throw new DamageException(file, "it cannot be parsed");
         }
     }
 
-    /** The file has no checksum, but a vote never goes back and does not jump. */
+    /** Checks that the vote neither decreased nor jumped, because the file has no checksum. */
     static void verify(final Path nodeDir, final long syncedVote, final long lastTerm)
             throws IOException {
         final long vote = read(nodeDir);
         if (vote < syncedVote || vote > Math.max(syncedVote, lastTerm) + MAX_BALLOTS) {
             throw new DamageException(
-                    file(nodeDir), "it names term " + vote + " after term " + syncedVote);
+                    file(nodeDir),
+                    "its vote in term " + vote + " cannot follow the synced term " + syncedVote);
         }
     }
 }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Compares this node's state with that of the others every few seconds. It finds what no checksum
- * covers: a flipped bit in memory, or a program that does not decide the same on every node.
+ * Compares this node's state digests with the other nodes' every few seconds. This detects what
+ * checksums miss, such as a flipped bit in memory or non-deterministic code.
  */
 final class DigestWatch implements AutoCloseable {
     static final String PATH = "/digests";
@@ -48,7 +48,7 @@ final class DigestWatch implements AutoCloseable {
         }
     }
 
-    /** Responds to another node. */
+    /** Responds to another node's request for this node's digests. */
     void serve(final ControlRequest request) throws IOException {
         request.requireOperator();
         if (repair.damage() != null || !isSettled()) {
@@ -57,7 +57,7 @@ final class DigestWatch implements AutoCloseable {
         request.answer(new Fields().withAll(PREFIX, ctx.window().digests()));
     }
 
-    /** Whether the cluster keeps a sound majority without this node. */
+    /** Returns whether the other nodes form a healthy majority without this node. */
     boolean canSpareThisNode() {
         return ask().size() >= majority;
     }

@@ -18,12 +18,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Raises the epoch when a power loss has taken the last calls from the log, and workers or clients
- * that remember them are refused. Peers can claim anything, so their word counts only on a leader
- * that has just crashed itself, and only once for each crash.
+ * Raises the cluster epoch after a power loss removed calls from the log that workers or clients
+ * still remember. Peers are untrusted, so only a leader that has just crashed itself acts on their
+ * claims, once per crash.
  */
 final class EpochRaiser implements AutoCloseable {
-    /** An empty file in the directory of the node, with the time of its start after a crash. */
+    /** A marker file whose modification time is the node's start after a crash. */
     private static final String CRASHED = "crashed";
 
     private static final long TRUSTS_MS = TimeUnit.MINUTES.toMillis(10);
@@ -48,7 +48,7 @@ final class EpochRaiser implements AutoCloseable {
             Files.deleteIfExists(nodeDir.resolve(CRASHED));
             Files.createFile(nodeDir.resolve(CRASHED));
         } catch (final IOException ignored) {
-            // The node must start on a full disk, too. An operator raises the epoch then.
+            // Start even on a full disk. An operator must then raise the epoch manually.
         }
     }
 
@@ -81,7 +81,7 @@ final class EpochRaiser implements AutoCloseable {
         }
     }
 
-    /** The cluster refuses it if a peer has shown this epoch or a higher one. */
+    /** Requests an epoch. The cluster rejects it if a peer has already shown it or a higher one. */
     private void requestRaise(final long epoch) {
         final NodeAccess access = ctx.access();
         try (AeronCluster session =
@@ -102,7 +102,7 @@ final class EpochRaiser implements AutoCloseable {
             session.offer(buffer, 0, buffer.capacity());
             thread.pause(RETRY_MS);
         } catch (final IOException | RuntimeException ignored) {
-            // An election or a full session table. The next look tries again.
+            // An election or a full session table caused this. The next poll retries.
         }
     }
 

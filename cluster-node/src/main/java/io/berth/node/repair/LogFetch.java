@@ -31,12 +31,11 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * Copies the newest snapshot and the log after it from the leader into this node's archive, as a
- * backup of the cluster does. The list of what was copied is kept apart until all is there: a node
- * that is ended half-way has no data, and begins anew.
+ * Copies the newest snapshot and the following log from the leader, using Aeron's ClusterBackup.
+ * The list of recordings is installed last, so an interrupted fetch leaves the node without data.
  *
- * <p>A leader that was deposed does not know it at once, and lacks what was committed since. So
- * only what a leader has after it has answered a second time, {@link #confirmNs} later, is all.
+ * <p>A deposed leader may not know it yet and may lack committed entries. The target position is
+ * therefore read only after the same leader has responded again, {@link #confirmNs} later.
  */
 final class LogFetch implements AutoCloseable {
 
@@ -44,7 +43,7 @@ final class LogFetch implements AutoCloseable {
     private static final long PROGRESS_LIMIT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** With less room, the archive cannot even write its lists. */
+    /** The free space that the archive needs just to write its catalog. */
     private static final long LEAST_FREE_BYTES = 256 << 10;
 
     private final ToLongFunction<String> logPosition;
@@ -65,10 +64,10 @@ final class LogFetch implements AutoCloseable {
     private long wanted = Long.MAX_VALUE;
 
     /**
-     * @param localArchive how this node's archive is reached.
-     * @param remoteArchive how that of another node is reached, but for its address.
-     * @param logPosition how far the log goes that the archive at an address writes.
-     * @param log takes one line for each leader that it fetches from.
+     * Starts the fetch.
+     *
+     * @param remoteArchive the client settings for another node's archive, without its address.
+     * @param logPosition returns the log position that the archive at an address has recorded.
      */
     LogFetch(
             final NodeConfiguration configuration,
@@ -123,8 +122,8 @@ final class LogFetch implements AutoCloseable {
     }
 
     /**
-     * Longer than a leader without a majority takes itself for one, and than a candidate counts a
-     * vote that this node gave before it lost its data.
+     * Returns how long to wait before trusting a leader. It covers the time that a deposed leader
+     * needs to step down, and the lifetime of a vote that this node cast before losing its data.
      */
     static long confirmNs(final NodeConfiguration configuration) {
         final FailoverTimings failover = configuration.failover();
@@ -133,7 +132,7 @@ final class LogFetch implements AutoCloseable {
                 + configuration.pausesNs();
     }
 
-    /** Ends the start on a full disk, where a fetch would fail and begin again without a word. */
+    /** Fails the start on a full disk, where the fetch would silently retry forever. */
     static void requireRoom(final Path nodeDir) {
         if (DiskSpace.free(nodeDir) < LEAST_FREE_BYTES) {
             final Path aside = nodeDir.resolve(NodeRepair.SET_ASIDE);
@@ -166,7 +165,7 @@ final class LogFetch implements AutoCloseable {
             try {
                 wanted = logPosition.applyAsLong(leaderArchive);
                 if (wanted == 0) {
-                    forgetLeader(); // it writes none any more: it was deposed just now
+                    forgetLeader(); // the leader has stopped recording, so it was just deposed
                 }
             } catch (final RuntimeException silence) {
                 forgetLeader();
@@ -175,24 +174,21 @@ final class LogFetch implements AutoCloseable {
         return work;
     }
 
-    /** Whether a leader has answered. */
     boolean hasLeader() {
         return answers > 0;
     }
 
-    /** Whether all is here that the leader had when it was known to lead. */
+    /** Returns whether the log has been fetched up to the confirmed leader's position. */
     boolean isComplete() {
         return hasLog && position() >= wanted;
     }
 
-    /**
-     * @return how far the log is here.
-     */
+    /** Returns the position up to which the log has been fetched. */
     long position() {
         return ctx.liveLogPositionCounter().get();
     }
 
-    /** Ends the copying, and makes what was copied this node's own. */
+    /** Stops the fetch and installs the fetched list of recordings as this node's. */
     void moveTo(final Path recordingLog) throws IOException {
         backup.close();
         DurableFiles.rename(
@@ -238,7 +234,7 @@ final class LogFetch implements AutoCloseable {
             final long nowNs = System.nanoTime();
             firstAnswerNs = answers == 0 ? nowNs : firstAnswerNs;
             answers++;
-            // After some failures the backup asks again at once, and tells nobody.
+            // Go by elapsed time, because ClusterBackup silently retries after some failures.
             isAsked = nowNs - firstAnswerNs >= confirmNs;
         }
 

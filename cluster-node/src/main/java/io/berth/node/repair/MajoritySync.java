@@ -15,22 +15,21 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Tells the leader's service how far a majority has synced the log. Every node syncs a change by
- * itself when it applies it. While a response is held, one thread for each other node asks that
- * node how far it is.
+ * Tells the leader's service how far a majority has synced the log. Every node syncs a change when
+ * it applies it. While a response is held, one thread per follower polls for its position.
  */
 public final class MajoritySync implements AutoCloseable {
     public static final String PATH = "/synced";
 
-    /** A node waits this long for its own sync before it responds with less than was asked for. */
+    /** How long a node waits for its own sync before it responds with a lower position. */
     static final int RESPONSE_MS = 1_000;
 
     /** What a node with a faulty disk reports instead of 0, so that it is never assumed to sync. */
     static final long CANNOT_SYNC = -1;
 
     /**
-     * A leader without a majority steps down much sooner. So if it still leads after this time, the
-     * others are running and have had that long to sync, and only their TCP ports are unreachable.
+     * How long a follower must be unreachable before it is assumed to have synced. A leader without
+     * a majority steps down much sooner, so only the follower's TCP port can be blocked.
      */
     private static final long UNREACHABLE_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -83,7 +82,7 @@ public final class MajoritySync implements AutoCloseable {
                 ctx.log());
     }
 
-    /** Is called whenever one of the positions has moved. */
+    /** Recomputes the majority's position. Called whenever a node's synced position changes. */
     synchronized void update() {
         final int majority = (followers.size() + 1) / 2 + 1;
         durability.onMajority(ofMajority(majority, follower -> follower.synced));
@@ -140,7 +139,7 @@ public final class MajoritySync implements AutoCloseable {
                 boolean isOlder = false;
                 try {
                     synced = peer.synced(position);
-                    // A node that is starting or fetching says 0.
+                    // A node that is starting or fetching the log reports 0.
                     responds = synced != 0;
                 } catch (final IOException failure) {
                     responds = false;

@@ -2,32 +2,27 @@ package io.berth.node.repair;
 
 import java.util.List;
 
-/** What a member says of the cell's log on its disk. */
+/** Whether a member reports having any of the cluster's Raft log on disk. */
 enum MemberData {
-    /** It has some of it. */
     SOME,
-    /** It has none. */
     NONE,
-    /** It does not answer. */
+    /** The member does not respond. */
     UNKNOWN;
 
-    /** What a node without data does next. */
+    /** The next step of a node without data. */
     enum Step {
-        /** The cell is new: it takes part in elections. */
+        /** The cluster is new, so the node joins elections immediately. */
         START,
-        /** The cell has a log: it takes part once it has what was committed. */
+        /** The cluster has a log, which the node must fetch before it joins elections. */
         FETCH,
-        /** Nobody can tell: it waits. */
+        /** Some member did not respond, so the node waits. */
         ASK_AGAIN
     }
 
     /**
-     * An entry is committed once a majority has it, and this node may have been among it. With its
-     * vote, others without that entry could be a majority. So it votes only where nothing was ever
-     * committed, and that takes the word of every other member: of those that are silent, one could
-     * hold the only copy that is left.
-     *
-     * @param others what all the other members say.
+     * Chooses the next step from the reports of all other members. This node may have lost a
+     * committed entry, and its vote could then elect a leader that lacks it. So it starts empty
+     * only if every other member confirms having no data: a silent one could hold the last copy.
      */
     static Step nextStep(final List<MemberData> others) {
         if (others.contains(SOME)) {

@@ -11,7 +11,7 @@ import java.io.IOException;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
-/** The parts of a running node that keep its data durable and find damage in it. */
+/** The components that keep a running node's data durable and detect damage to it. */
 public final class NodeIntegrity implements AutoCloseable {
     private final BerthNode.Context ctx;
     private final LogSync sync;
@@ -22,7 +22,7 @@ public final class NodeIntegrity implements AutoCloseable {
     private final EpochRaiser epochRaiser;
     private MajoritySync majority;
 
-    /** Is made before the node starts, and after its data has been recovered. */
+    /** Must be created after recovery and before the node starts. */
     public NodeIntegrity(final BerthNode.Context ctx) throws IOException {
         this.ctx = ctx;
         sync = LogSync.open(ctx.configuration().nodeDir());
@@ -34,7 +34,7 @@ public final class NodeIntegrity implements AutoCloseable {
         syncKeeper = new SyncKeeper(ctx, sync, scrubber);
     }
 
-    /** A benchmark's service has no window, and nothing to keep. */
+    /** Starts the background threads, unless a benchmark has replaced the placement service. */
     public void start(final CodeStore code) {
         if (ctx.window() != null) {
             majority = MajoritySync.start(ctx, syncKeeper::synced);
@@ -59,7 +59,7 @@ public final class NodeIntegrity implements AutoCloseable {
                                                         MajoritySync.RESPONSE_MS))));
     }
 
-    /** Returns what is damaged, or null. */
+    /** Returns a description of the damage, or null if none is known. */
     public String damage() {
         return repair.damage();
     }
@@ -72,7 +72,7 @@ public final class NodeIntegrity implements AutoCloseable {
         return scrubber.lastPassS();
     }
 
-    /** The archive refuses to replay a damaged frame, to this node and to the others. */
+    /** Wraps the archive's error handler to start a scrub when a replay meets a damaged frame. */
     public ErrorHandler archiveErrors(final ErrorHandler handler) {
         return problem -> {
             handler.onError(problem);
@@ -84,14 +84,14 @@ public final class NodeIntegrity implements AutoCloseable {
         };
     }
 
-    /** A new leader has had this node's log cut. */
+    /** Moves the sync mark back after a new leader has truncated this node's log. */
     public void onTruncation(final long position) {
         try {
             sync.truncatedTo(position);
         } catch (final DamageException damage) {
             repair.request(damage.getMessage());
         } catch (final IOException failure) {
-            // The mark now claims more than the log has.
+            // The sync mark now points beyond the end of the log.
             repair.request(DiskFaults.describe(failure));
         }
     }

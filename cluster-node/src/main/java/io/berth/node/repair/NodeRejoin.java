@@ -33,10 +33,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 
 /**
- * Keeps a node whose data is gone, or older than all that the others still have, out of elections
- * until it has what the cell committed ({@link MemberData}): it fetches the newest snapshot and the
- * log after it from the leader. Runs before the node's other parts, with a driver and an archive of
- * its own, which also answer others that ask the same. One thread.
+ * Keeps a node with missing or outdated data out of elections until it has fetched the newest
+ * snapshot and log from the leader ({@link MemberData}). Runs before the node starts, with a
+ * temporary driver and archive that also respond to other rejoining nodes. Single-threaded.
  */
 public final class NodeRejoin implements AutoCloseable {
     private static final long FIRST_ANSWER_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -45,16 +44,13 @@ public final class NodeRejoin implements AutoCloseable {
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
     private static final int MAX_RECORDINGS = 1_000;
 
-    /**
-     * Marks an archive that holds only part of a fetch. It lies inside, so that a restore removes
-     * it.
-     */
+    /** Marks an incomplete fetch. It is inside the archive, so that a restore removes it. */
     private static final String FETCHING = "archive/fetching";
 
-    /** Data that was too old to go on from, kept until better is there. */
+    /** The directory that holds outdated data until the fetch has replaced it. */
     private static final String OUTDATED = "outdated";
 
-    /** A node that was away for less does not ask whether the others have what it lacks. */
+    /** After a shorter downtime, a node skips the check for outdated data. */
     private static final long SHORT_ABSENCE_MS = TimeUnit.MINUTES.toMillis(1);
 
     private static final int FETCHED_POSITION_TYPE_ID = 5_099;
@@ -98,8 +94,8 @@ public final class NodeRejoin implements AutoCloseable {
             launched =
                     Archive.launch(
                             ctx.archiveContext(driver.sharedAgentInvoker())
-                                    // If it told others that it has no log, they might start a new
-                                    // cluster.
+                                    // A damaged node must not report an empty log, or others might
+                                    // start a new cluster.
                                     .controlChannelEnabled(!isDamaged)
                                     .archiveClientContext(
                                             new AeronArchive.Context()
@@ -116,11 +112,8 @@ public final class NodeRejoin implements AutoCloseable {
     }
 
     /**
-     * Returns when the node may take part in elections, or is to stop. At once where it has data
-     * that is not old, and in a cell of one node.
-     *
-     * @param log takes one line for what an operator should know.
-     * @param isStopped whether the node is to end.
+     * Blocks until the node may join elections or is asked to stop. A single-node cluster and a
+     * node with recent data only run the local recovery.
      */
     public static void run(
             final NodeConfiguration configuration,
@@ -166,7 +159,7 @@ public final class NodeRejoin implements AutoCloseable {
         }
     }
 
-    /** Whether another member has deleted log that this one has not got. */
+    /** Returns whether another member has purged log entries that this node lacks. */
     private static boolean isOutdated(
             final NodeConfiguration configuration,
             final Consumer<String> log,
@@ -178,7 +171,7 @@ public final class NodeRejoin implements AutoCloseable {
             return false;
         }
         try (NodeRejoin rejoin = new NodeRejoin(configuration, log, isStopped)) {
-            // Its own archive does answer, however busy the machine is.
+            // The local archive always responds eventually, so use the longest timeout.
             rejoin.answerLimitNs = LONGEST_ANSWER_LIMIT_NS;
             final long end = rejoin.logOf(configuration.self().archive(), false).end;
             rejoin.answerLimitNs = FIRST_ANSWER_LIMIT_NS;
@@ -189,7 +182,7 @@ public final class NodeRejoin implements AutoCloseable {
                     log.accept(
                             "the log of this node ends at position "
                                     + end
-                                    + ", that of node "
+                                    + ", but the log of node "
                                     + member.id()
                                     + " begins at "
                                     + start
@@ -217,7 +210,7 @@ public final class NodeRejoin implements AutoCloseable {
         }
     }
 
-    /** Whether a node has been part of a cell: an archive, and a term that it was in. */
+    /** Returns whether the node has an archive and at least one recorded leadership term. */
     public static boolean hasData(final Path nodeDir) {
         final Path terms = recordingLog(nodeDir.resolve("cluster"));
         return terms.toFile().length() > 0
@@ -277,9 +270,7 @@ public final class NodeRejoin implements AutoCloseable {
         }
     }
 
-    /**
-     * @return 0 also where the member does not answer.
-     */
+    /** Returns the start position of the member's log, or 0 if the member does not respond. */
     private long logStart(final MemberEndpoints member) {
         try {
             return logOf(member.archive(), false).start;
@@ -288,14 +279,10 @@ public final class NodeRejoin implements AutoCloseable {
         }
     }
 
-    /** Positions; both are 0 where there is none. */
+    /** The start and end positions of a log, both 0 if there is no log. */
     private record LogRange(long start, long end) {}
 
-    /**
-     * @param endpoint of a member's archive.
-     * @param isLive whether only the log counts that is being written.
-     * @return what it has of the log.
-     */
+    /** Returns the log range in a member's archive, or only an active one if {@code isLive}. */
     private LogRange logOf(final String endpoint, final boolean isLive) {
         try (AeronArchive remote =
                 AeronArchive.connect(

@@ -18,18 +18,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Takes a damaged node out of the cluster. The node leaves a marker file and restarts; {@link
- * NodeRejoin} then sets its data aside and fetches a copy. The marker stays until the copy is
- * whole, so the node never votes, and never looks like a node of a new cluster, in between.
+ * Takes a damaged node out of the cluster. The node writes a marker file and restarts, and {@link
+ * NodeRejoin} sets its data aside and fetches a copy. The marker stays until the copy is complete,
+ * so that meanwhile the node neither votes nor looks like a node of a new cluster.
  */
 public final class NodeRepair {
-    /** In the directory of a node: exists while it is damaged, and holds the reason. */
+    /** A file in the node's directory that marks the node as damaged and holds the reason. */
     public static final String MARKER = "damaged";
 
-    /** In the directory of a node: the data that it had before its last repair. */
+    /** The subdirectory that holds the node's data from before its last repair. */
     public static final String SET_ASIDE = "damaged-data";
 
-    /** What an operator does when no leader can be elected. */
+    /** The advice to operators for when no leader can be elected. */
     public static final String WITHOUT_MAJORITY =
             "if a majority of the nodes has lost its data, stop all nodes and run 'berth"
                     + " cluster restore' with a backup of a healthy node, or else the newest backup";
@@ -48,12 +48,11 @@ public final class NodeRepair {
         storage = ctx.storage();
     }
 
-    /** Returns what is damaged in the running node, or null. */
     String damage() {
         return storage.damage();
     }
 
-    /** Raises the alarm for a node that runs on, because no other node can repair it now. */
+    /** Reports damage but keeps the node running, because no other node can repair it now. */
     synchronized void alarm(final String reason, final String remedy) {
         if (!reason.equals(damage())) {
             log.accept("ALARM: " + reason + "; " + remedy);
@@ -65,7 +64,7 @@ public final class NodeRepair {
         storage.damage(null);
     }
 
-    /** Has the node restart and fetch its data from the others. */
+    /** Restarts the node to fetch its data again. A single node only raises the alarm. */
     synchronized void request(final String reason) {
         if (configuration.members().size() == 1) {
             alarm(
@@ -87,7 +86,7 @@ public final class NodeRepair {
     }
 
     /**
-     * Checks the data of a node that does not run, and recovers it from a power loss.
+     * Checks a stopped node's data and recovers it from a power loss.
      *
      * @return false if the node is marked as damaged.
      * @throws NodeStartException if the only node of a cluster is damaged.
@@ -115,7 +114,7 @@ public final class NodeRepair {
         return false;
     }
 
-    /** Returns why a node does not start whose data could not be read or written. */
+    /** Returns the start failure for an I/O error during recovery. */
     public static NodeStartException notRecovered(final Path nodeDir, final IOException failure) {
         return NodeStartException.badEnvironment(
                 "the data in "
@@ -133,7 +132,7 @@ public final class NodeRepair {
                         + configuration.backup().directory());
     }
 
-    /** The data of an earlier repair can go: a whole copy had replaced it. */
+    /** Marks the node as damaged, and deletes the data that an earlier repair set aside. */
     private static void mark(final Path nodeDir, final String reason) throws IOException {
         if (reason(nodeDir) == null) {
             FileTrees.delete(nodeDir.resolve(SET_ASIDE));
@@ -157,7 +156,7 @@ public final class NodeRepair {
         }
     }
 
-    /** Moves the damaged data away. What an interrupted repair has fetched is deleted instead. */
+    /** Moves the damaged data aside, or deletes a partial fetch if that was already done. */
     static void setAside(final Path nodeDir) throws IOException {
         final Path aside = DurableFiles.createDirectories(nodeDir.resolve(SET_ASIDE));
         for (final String part : List.of("cluster", "archive")) {

@@ -12,16 +12,14 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/**
- * Reads this node's log, snapshots and code again from time to time, slowly, to find damage early.
- */
+/** Periodically rereads the node's log, snapshots and code at a low rate to find damage early. */
 final class Scrubber implements AutoCloseable {
-    /** One read of 1 MiB in this time makes at most 10 MiB/s. */
+    /** The pause before each 1 MiB read, which limits the rate to 10 MiB/s. */
     private static final long READ_PAUSE_MS = 100;
 
     private static final long LOOK_MS = 1_000;
 
-    /** The check at a start covers only what the start needs. The rest follows after this time. */
+    /** The delay of the first pass, which covers the data that the start-up check skips. */
     private static final long FIRST_PASS_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final BerthNode.Context ctx;
@@ -48,18 +46,18 @@ final class Scrubber implements AutoCloseable {
         thread.start();
     }
 
-    /** Has the next pass begin at once. */
+    /** Schedules the next pass immediately. */
     void hurry() {
         dueNs = System.nanoTime();
     }
 
-    /** Takes damage that no pass would find. */
+    /** Reports damage that was detected elsewhere and that a pass would not find. */
     void report(final String damage) {
         reported = damage;
         hurry();
     }
 
-    /** Returns when the last pass ended without a finding, in seconds since 1970, or 0. */
+    /** Returns when the last clean pass finished, in seconds since 1970, or 0 if none has. */
     long lastPassS() {
         return lastPassS;
     }
@@ -86,7 +84,7 @@ final class Scrubber implements AutoCloseable {
             return;
         }
         dueNs = System.nanoTime() + soonNs();
-        // A purge or a write beside the pass looks like damage, but not twice in the same way.
+        // A concurrent purge or write can look like damage, so confirm with a second pass.
         if (thread.pause(LOOK_MS) || !finding.equals(pass()) || thread.isStopped()) {
             return;
         }
@@ -94,7 +92,7 @@ final class Scrubber implements AutoCloseable {
             repair.request(finding);
             return;
         }
-        // The alarm comes first, so that two damaged nodes do not count on each other.
+        // Raise the alarm first, so that two damaged nodes do not count each other as healthy.
         repair.alarm(
                 finding,
                 "the node repairs itself as soon as the other nodes form a healthy majority");
@@ -103,7 +101,7 @@ final class Scrubber implements AutoCloseable {
         }
     }
 
-    /** Returns what is damaged, or null. */
+    /** Runs one pass and returns a description of the damage, or null if there is none. */
     private String pass() {
         if (reported != null) {
             return reported;
@@ -120,7 +118,7 @@ final class Scrubber implements AutoCloseable {
         }
     }
 
-    /** Code is repaired file by file, so its damage never costs the node its log. */
+    /** Checks the function code, which is repaired per file without discarding the log. */
     private void scrubCode() {
         try {
             code.scrub(length -> !thread.pause(READ_PAUSE_MS * (1 + (length >> 20))));

@@ -12,8 +12,8 @@ import java.io.SyncFailedException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Syncs this node's log after each change, each snapshot and each election, and every 30 s. It has
- * a thread of its own, so calls never wait for the disk.
+ * Syncs this node's log to disk after each configuration change, snapshot and election, and every
+ * 30 s. It runs on a dedicated thread, so calls never wait for the disk.
  */
 final class SyncKeeper implements AutoCloseable {
     private static final long LOOK_MS = 1_000;
@@ -52,8 +52,8 @@ final class SyncKeeper implements AutoCloseable {
     }
 
     /**
-     * Returns {@link #synced} once it has reached this position, or after the time limit. If every
-     * sync of this run has failed, it returns {@link MajoritySync#CANNOT_SYNC}.
+     * Waits up to the timeout for this position and returns {@link #synced}, or {@link
+     * MajoritySync#CANNOT_SYNC} if every sync since the start has failed.
      */
     long awaitSynced(final long position, final long limitMs) {
         durability.await(() -> synced >= position, limitMs);
@@ -66,7 +66,7 @@ final class SyncKeeper implements AutoCloseable {
                 final boolean hasChange =
                         durability.await(
                                 () -> durability.lastChange() > synced || hasEnded, LOOK_MS);
-                // During an election the node may apply entries that are cut off afterwards.
+                // Do not sync during an election: applied entries may still be truncated.
                 final long applied = Math.max(durability.lastChange(), ctx.window().position());
                 if (!node.status().isSettled()) {
                     thread.pause(hasChange ? ELECTION_POLL_MS : 0);
@@ -94,11 +94,11 @@ final class SyncKeeper implements AutoCloseable {
         }
     }
 
-    /** Decides what a failed attempt means for the node. */
+    /** Handles a failed sync by scrubbing, stopping the node or logging a warning. */
     void onFailure(final IOException failure) {
         isFailing = true;
         if (failure instanceof DamageException) {
-            // The archive may just have been writing, so the scrub decides.
+            // This may be a race with the archive's write, so let the scrub confirm it.
             scrubber.hurry();
         } else if (failure instanceof SyncFailedException) {
             hasEnded = true;

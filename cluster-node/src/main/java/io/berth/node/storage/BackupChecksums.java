@@ -15,9 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The SHA-256 digests that a manifest holds of the other files of its backup, and of its own
- * values. Files of code need none, because their names are their digests. Backups of releases 0.1
- * and 0.2 have none at all.
+ * The SHA-256 digests in a backup's manifest, which cover the backup's files and the manifest
+ * itself. Code files are named by their digests. Backups of releases 0.1 and 0.2 have none.
  */
 public final class BackupChecksums {
     private static final String FILES = "files";
@@ -25,7 +24,7 @@ public final class BackupChecksums {
 
     private BackupChecksums() {}
 
-    /** Adds the digests of what is in the directory now. */
+    /** Adds the digests of the files now in the directory to the manifest's fields. */
     static Fields addTo(final Fields fields, final BackupManifest manifest, final Path directory)
             throws IOException {
         final List<String> names = new ArrayList<>();
@@ -80,7 +79,7 @@ public final class BackupChecksums {
         return hasDigests;
     }
 
-    /** Returns the files of code in a backup whose content is not what their names say. */
+    /** Returns the backup's code files whose content does not match the digest in their name. */
     public static List<Path> damagedCode(final Path directory) throws IOException {
         final List<Path> damaged = new ArrayList<>();
         for (final Path file : CodeStore.filesOf(directory)) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** A directory that a backup is written to. Closed before it is complete, it keeps none of it. */
+/** The target directory of a backup. Closing it before {@link #complete} deletes the files. */
 public final class BackupDirectory implements SnapshotBackup.Target, AutoCloseable {
     private static final Pattern SEGMENT = Pattern.compile("archive/\\d{1,19}-\\d{1,19}\\.rec");
     private static final String CODE = CodeStore.DIRECTORY + '/';
@@ -38,7 +38,7 @@ public final class BackupDirectory implements SnapshotBackup.Target, AutoCloseab
         }
     }
 
-    /** Eight backups would else hold the same code eight times. */
+    /** Hard-links the file if possible, so that backups share one copy of the code. */
     @Override
     public void putFixed(final String name, final Path file) throws IOException {
         try {
@@ -48,16 +48,16 @@ public final class BackupDirectory implements SnapshotBackup.Target, AutoCloseab
         }
     }
 
-    /** Names may come from the network: only those of a backup are taken. */
+    /** Returns a file's path. Names may come from the network, so unexpected ones are rejected. */
     private Path place(final String name) throws IOException {
         final boolean isCode =
                 name.startsWith(CODE) && CodeKey.isFileName(name.substring(CODE.length()));
         if (!isCode && !OTHERS.contains(name) && !SEGMENT.matcher(name).matches()) {
-            throw new IOException("it has a file that belongs to no backup");
+            throw new IOException("the backup contains an unexpected file");
         }
         final Path file = directory.resolve(name);
         if (!Files.isDirectory(file.getParent())) {
-            // The state holds the secrets by which clients resume.
+            // Restrict access, because the state holds the clients' resume secrets.
             made.add(
                     Files.createDirectory(
                             file.getParent(),
@@ -70,7 +70,7 @@ public final class BackupDirectory implements SnapshotBackup.Target, AutoCloseab
     /** Checks the backup, adds its checksums and syncs it. */
     public BackupManifest complete() throws IOException {
         if (!OTHERS.stream().map(directory::resolve).allMatch(made::contains)) {
-            throw new EOFException("it was cut off");
+            throw new EOFException("the backup is incomplete");
         }
         final BackupManifest manifest = BackupManifest.read(directory);
         manifest.write(directory);

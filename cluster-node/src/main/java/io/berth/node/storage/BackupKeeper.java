@@ -20,9 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Writes backups by itself. The leader sees to it that each interval has a snapshot, and every node
- * copies its own: so a backup lies on all hosts, and nothing travels. On a thread of its own, as
- * the directory may be on a slow disk.
+ * Writes automatic backups. The leader ensures one snapshot per interval, and every node copies its
+ * own, so no data crosses the network. Runs on a dedicated thread, as the disk may be slow.
  */
 public final class BackupKeeper implements AutoCloseable {
     private static final long LOOK_MS = 1_000;
@@ -40,7 +39,7 @@ public final class BackupKeeper implements AutoCloseable {
     private final Consumer<String> log;
     private final BackgroundThread thread;
 
-    // Of the keeper's thread; times in seconds since 1970.
+    // Owned by the keeper's thread. Times are in seconds since 1970.
     private long snapshotCount = -1;
     private long snapshotS;
     private long askFromS;
@@ -56,7 +55,7 @@ public final class BackupKeeper implements AutoCloseable {
         thread = new BackgroundThread("berth-backup-" + configuration.nodeId(), JOIN_MS, this::run);
     }
 
-    /** Null where the node writes none. */
+    /** Starts the keeper, or returns null if automatic backups are disabled. */
     public static BackupKeeper startFor(final BerthNode.Context ctx, final CodeKeeper code) {
         if (!ctx.keepsStorage() || ctx.configuration().backup().intervalS() == 0) {
             return null;
@@ -111,7 +110,7 @@ public final class BackupKeeper implements AutoCloseable {
         }
     }
 
-    /** Never takes the room that calls and the next snapshot need. */
+    /** Writes a backup, unless it would use disk space that calls and the next snapshot need. */
     private void write(final SnapshotBackup backup, final SnapshotBackup.Target target)
             throws IOException {
         code.look();
@@ -133,7 +132,7 @@ public final class BackupKeeper implements AutoCloseable {
         backup.writeTo(target, configuration.ingress(), configuration.nodeId());
     }
 
-    /** On the node's own disk, code is linked and takes no room. */
+    /** Returns the bytes of code to copy, or 0 on the node's own disk, where code is linked. */
     private long copiedCodeBytes() throws IOException {
         final Path nodeDir = configuration.nodeDir();
         final List<Path> files = CodeStore.filesOf(nodeDir);
@@ -160,7 +159,7 @@ public final class BackupKeeper implements AutoCloseable {
         storage.backups(new NodeStorage.Backups(newestS, settings.intervalS(), failures));
     }
 
-    /** No wait costs an interval its backup. */
+    /** Returns a deadline, capped at half an interval so that no interval misses its backup. */
     private long after(final long seconds) {
         return nowS() + Math.min(seconds, settings.intervalS() / 2);
     }

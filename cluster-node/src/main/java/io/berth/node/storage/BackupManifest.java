@@ -11,15 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a backup says of itself, in a file that is written last: a directory without it is no
- * backup.
+ * A backup's metadata. The file is written last, so a directory without it is not a backup.
  *
- * @param cluster directory or addresses of the cell that it was taken of.
- * @param node whose data it holds.
- * @param cellEpoch highest cell epoch that was known by then.
- * @param bytes of all its other files.
- * @param takenAt the time of the state in it.
- * @param missingCode how many files of code the node lacked, and so the backup lacks.
+ * @param cluster the directory or addresses of the source cluster.
+ * @param node the id of the source node.
+ * @param cellEpoch the highest cluster epoch known at the time.
+ * @param bytes the total size of the backup's other files.
+ * @param takenAt the time of the backed-up state.
+ * @param missingCode how many code files the node, and hence the backup, lacks.
  */
 public record BackupManifest(
         String cluster, int node, int cellEpoch, long bytes, String takenAt, int missingCode) {
@@ -36,7 +35,7 @@ public record BackupManifest(
         this(cluster, node, cellEpoch, bytes, takenAt, 0);
     }
 
-    /** Checks the state in a directory that has all the rest, and makes it a backup. */
+    /** Verifies and syncs the directory's files, then completes the backup with this manifest. */
     public void write(final Path directory) throws IOException {
         Recovery.verify(directory);
         DurableFiles.syncTree(directory);
@@ -60,7 +59,6 @@ public record BackupManifest(
                 .with(MISSING_CODE, missingCode);
     }
 
-    /** Reads that of the backup in a directory. */
     public static BackupManifest read(final Path directory) throws IOException {
         final Fields fields = fieldsIn(directory);
         return new BackupManifest(
@@ -74,12 +72,12 @@ public record BackupManifest(
                         : (int) number(fields, MISSING_CODE, directory));
     }
 
-    /** Whether a directory has a manifest, be it damaged or not. */
+    /** Returns whether the directory has a manifest, even a damaged one. */
     public static boolean isIn(final Path directory) {
         return Files.isRegularFile(directory.resolve(FILE));
     }
 
-    /** An editor or a transfer in text mode may have changed the encoding and the blanks. */
+    /** Reads the manifest leniently, as an editor may have changed encoding or whitespace. */
     static Fields fieldsIn(final Path directory) throws IOException {
         final Path file = directory.resolve(FILE);
         final Fields fields = new Fields();

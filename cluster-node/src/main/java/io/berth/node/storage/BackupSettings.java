@@ -7,10 +7,10 @@ import java.time.format.DateTimeParseException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When a node writes backups by itself, where to, and how many it keeps.
+ * The schedule, location and retention of a node's automatic backups.
  *
- * @param intervalS seconds between two; 0: it writes none.
- * @param at time of the day in UTC from which the intervals count.
+ * @param intervalS the seconds between backups, or 0 to disable them.
+ * @param at the UTC time of day to which the intervals are aligned.
  */
 public record BackupSettings(long intervalS, LocalTime at, Path directory, int keep) {
     private static final String INTERVAL = "berth.backup.interval";
@@ -47,7 +47,7 @@ public record BackupSettings(long intervalS, LocalTime at, Path directory, int k
         }
     }
 
-    /** The number of the interval that a time lies in. Each gets one backup. */
+    /** Returns the index of the interval that contains this time. Each interval gets one backup. */
     long period(final long epochSecond) {
         return Math.floorDiv(epochSecond - at.toSecondOfDay(), intervalS);
     }

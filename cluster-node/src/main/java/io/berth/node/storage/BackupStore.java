@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * The backups that one node has written by itself, as {@code node-0-20250131T060000Z}. Whatever
- * else is in their directory stays, so nodes may share it.
+ * One node's automatic backups, named like {@code node-0-20250131T060000Z}. Other files in the
+ * directory are left alone, so nodes may share it.
  */
 final class BackupStore {
     private static final DateTimeFormatter TIME =
@@ -37,7 +37,7 @@ final class BackupStore {
         prefix = "node-" + node + "-";
     }
 
-    /** Of all that are there, the oldest first. */
+    /** Returns the times of this node's backups, oldest first. */
     List<Instant> times() {
         final String[] names = settings.directory().toFile().list();
         return names == null
@@ -45,26 +45,26 @@ final class BackupStore {
                 : Arrays.stream(names).flatMap(this::timeOf).sorted().toList();
     }
 
-    /** Whether the interval of this time has its backup. */
+    /** Returns whether the interval that contains this time already has a backup. */
     boolean covers(final Instant time) {
         final long period = settings.period(time.getEpochSecond());
         return times().stream().anyMatch(own -> settings.period(own.getEpochSecond()) == period);
     }
 
     /**
-     * Whether there is one of a later state, as after a restore. One from the future does not
-     * count: a clock that was wrong once would end all backups.
+     * Returns whether a newer backup exists, as after a restore. Backups dated in the future are
+     * ignored, or a clock error would block all further backups.
      */
     private boolean hasLater(final Instant time, final Instant now) {
         return times().stream().anyMatch(own -> own.isAfter(time) && !own.isAfter(now));
     }
 
-    /** Whether the state of this time is worth the place of the oldest backup. */
+    /** Returns whether a snapshot taken at this time should be backed up. */
     boolean wants(final Instant time, final Instant now) {
         return !covers(time) && !hasLater(time, now);
     }
 
-    /** Adds one, and only then deletes the oldest of the others. */
+    /** Writes a backup, and only then deletes the oldest ones beyond the retention count. */
     Path add(final Instant time, final Content content) throws IOException {
         final List<Instant> others = times();
         final Path partial = settings.directory().resolve("." + prefix + "partial");
@@ -75,7 +75,7 @@ final class BackupStore {
         }
         DurableFiles.rename(partial, pathOf(time));
         for (int i = 0; i <= others.size() - settings.keep(); i++) {
-            // Under that name, half of one is not taken for a backup.
+            // Rename first, so that a half-deleted backup is not mistaken for a complete one.
             Files.move(pathOf(others.get(i)), partial);
             IoUtil.delete(partial.toFile(), true);
         }

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Brings the code on a node's disk in line with its state: fetches what was deployed while the node
- * was away, and lets go what nothing names. On a thread of its own.
+ * A background thread that keeps the node's code store in line with the state: it fetches code
+ * deployed while the node was down and releases code that no function references.
  */
 public final class CodeKeeper implements AutoCloseable {
     private static final long START_POLL_MS = 100;
@@ -73,7 +73,7 @@ public final class CodeKeeper implements AutoCloseable {
         return hasFetched;
     }
 
-    /** The tenant's code quota as this node's state has it; 0 if there is none. */
+    /** Returns the tenant's code quota from this node's state, or 0 if it has none. */
     public long quotaMb(final String tenant) throws IOException {
         return ctx.window().look(journal -> journal.directory().codeQuotaMb(tenant));
     }
@@ -86,9 +86,8 @@ public final class CodeKeeper implements AutoCloseable {
     }
 
     /**
-     * Any thread: a backup has this done first.
-     *
-     * @return false: the state may be old, so nothing was done.
+     * Reconciles the code store. Returns false if that should be retried soon, as when the state
+     * may be stale. Any thread may call this, and each backup does so first.
      */
     public synchronized boolean look() {
         if (!ctx.access().isCurrentWithin(0)) {
@@ -122,7 +121,7 @@ public final class CodeKeeper implements AutoCloseable {
         return true;
     }
 
-    /** What moves between pages meanwhile is missed once, which the store's grace covers. */
+    /** Returns the referenced code. Paging may miss an item, which the store's grace covers. */
     private Set<CodeKey> roots() throws IOException {
         final Set<CodeKey> roots = new LinkedHashSet<>();
         int next = 0;
@@ -138,12 +137,12 @@ public final class CodeKeeper implements AutoCloseable {
         return roots;
     }
 
-    /** Returns what could not be mended; empty: all is here. */
+    /** Fetches missing code. Returns a description of the failures, or an empty string. */
     private String repair(final Set<CodeKey> roots) throws IOException {
         final Set<CodeKey> tried = new HashSet<>();
         final List<String> failures = new ArrayList<>();
         boolean hasMore = true;
-        // A manifest that has come names an archive.
+        // Repeat, because a fetched manifest may reference an archive that is also missing.
         while (hasMore) {
             hasMore = false;
             final Collection<CodeKey> lacking = store.mark(roots);

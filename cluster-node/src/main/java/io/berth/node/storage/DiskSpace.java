@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Free space on the disk of a node, and how much of it a snapshot wants. */
+/** Measures a node's free disk space and estimates the space that a snapshot needs. */
 public final class DiskSpace {
     /**
-     * What Aeron's archive is told to keep free. It ends a node that is to record while no more is
-     * free, be it the snapshot that would make room.
+     * The low-storage threshold for Aeron's archive. It is 0 because the archive would otherwise
+     * stop the node rather than record the snapshot that frees space.
      */
     public static final long LEAST_FOR_ARCHIVE = 0;
 
@@ -16,11 +16,9 @@ public final class DiskSpace {
 
     private DiskSpace() {}
 
-    /**
-     * @return bytes that this process may still write there; {@link Long#MAX_VALUE}: not known.
-     */
+    /** Returns the usable bytes in the directory, or {@link Long#MAX_VALUE} if unknown. */
     public static long free(final Path directory) {
-        // One call of the kernel; a file store reads the table of all mounts first.
+        // This takes one system call, whereas a FileStore first reads the mount table.
         final long free = directory.toFile().getUsableSpace();
         if (free > 0) {
             return free;
@@ -32,10 +30,7 @@ public final class DiskSpace {
         }
     }
 
-    /**
-     * @param lastSnapshotBytes of the newest snapshot of the node; 0: there is none.
-     * @return free bytes without which a node is not asked for another one.
-     */
+    /** Returns the free bytes required for a snapshot, given the last one's size (0 if none). */
     public static long forSnapshot(final long lastSnapshotBytes) {
         return 2 * lastSnapshotBytes + MARGIN;
     }

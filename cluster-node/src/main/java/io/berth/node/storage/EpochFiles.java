@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Cell epochs beside the log (rule 2), in files of the node's directory that no backup holds and no
- * restore replaces: the highest epoch that this node has seen in force, and the epoch below which a
- * restored state must issue nothing. Each file is one number as text.
+ * Stores two cluster epochs outside the Raft log (rule 2): the highest that this node has seen, and
+ * the lowest that a restored state may use. Each is a number in a text file that backups and
+ * restores do not copy.
  */
 public final class EpochFiles {
-    /** Highest number that ids have room for. */
+    /** The highest epoch that fits in an id. */
     public static final int MAX_EPOCH = 127;
 
     private static final String USED = "cell-epoch";
@@ -21,38 +21,31 @@ public final class EpochFiles {
 
     private EpochFiles() {}
 
-    /**
-     * @return the highest epoch that the node has seen in force; 0: it has seen none.
-     * @throws IOException where the file is there and cannot be read.
-     */
+    /** Returns the highest epoch that the node has seen, or 0 if it has seen none. */
     public static int used(final Path nodeDir) throws IOException {
         return read(nodeDir.resolve(USED));
     }
 
-    /** Keeps an epoch that has come into force; a lower one than before changes nothing. */
+    /** Saves an epoch if it is higher than the stored one. */
     public static void keepUsed(final Path nodeDir, final int epoch) throws IOException {
         try {
             if (epoch <= used(nodeDir)) {
                 return;
             }
         } catch (final IOException ignored) {
-            // The file is damaged, and the log is the next best source.
+            // The file is damaged, so overwrite it with the epoch from the log.
         }
         write(nodeDir.resolve(USED), epoch);
     }
 
-    /**
-     * @return the least epoch under which the restored state may issue anything; 0: the state was
-     *     not restored.
-     * @throws IOException where the file is there and cannot be read.
-     */
+    /** Returns the lowest epoch that a restored state may use, or 0 if there was no restore. */
     public static int restored(final Path nodeDir) throws IOException {
         return read(nodeDir.resolve(RESTORED));
     }
 
     /**
-     * Marks the state in a stopped node's directory as restored: the node tells the log so when it
-     * leads (the patch number of the application's version in the new-term event).
+     * Marks a stopped node's state as restored. Once leader, the node logs the epoch in the
+     * application version of its new-term event.
      */
     public static void markRestored(final Path nodeDir, final int epoch) throws IOException {
         write(nodeDir.resolve(RESTORED), epoch);

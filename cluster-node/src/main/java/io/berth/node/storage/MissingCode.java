@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A file in a node's directory that says how many files of code no node could supply. Backups copy
- * that number, because their own files do not show what is absent.
+ * A file in the node's directory with the number of code files that no node could supply. Backups
+ * copy that number, because their own files do not show what is missing.
  */
 public final class MissingCode {
     private static final String FILE = "code-missing";

@@ -20,18 +20,17 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The log and the snapshots that a running node has on its disk: what is there, and how what nobody
- * needs any more is deleted. Works from the node itself and from any process of the same user on
- * its machine. Connected to the node's archive until closed. One thread.
+ * Lists and purges a running node's log and snapshots through its archive. Works from any process
+ * of the same user on the host. Single-threaded.
  */
 public final class NodeLog implements AutoCloseable {
-    /** Newest snapshots that are never deleted. */
+    /** The number of newest snapshots that a purge always keeps. */
     public static final int KEPT_SNAPSHOTS = 2;
 
     private static final int SERVICE_ID = 0;
     private static final long ANSWER_LIMIT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Apart from the stream on which the node's own consensus module is answered. */
+    /** A response stream id that differs from the one the consensus module uses. */
     private static final int RESPONSE_STREAM = 42_001;
 
     private final Path clusterDir;
@@ -42,21 +41,10 @@ public final class NodeLog implements AutoCloseable {
         this.archive = archive;
     }
 
-    /**
-     * What was deleted.
-     *
-     * @param segments files of the log.
-     * @param snapshots recordings of snapshots.
-     */
+    /** The numbers of log segment files and snapshot recordings that a purge deleted. */
     public record Purged(long segments, long snapshots) {}
 
-    /**
-     * Connects to a node's archive.
-     *
-     * @param clusterDir the directory {@code cluster} of the node.
-     * @param aeronDir its media driver's directory.
-     * @throws io.aeron.exceptions.AeronException when the archive does not answer.
-     */
+    /** Connects to a node's archive. Throws AeronException if the archive does not respond. */
     public static NodeLog open(final Path clusterDir, final Path aeronDir) {
         final Aeron.Context aeron = DriverSetup.newOutsideClientContext(aeronDir.toString());
         return new NodeLog(
@@ -73,11 +61,7 @@ public final class NodeLog implements AutoCloseable {
                                 .controlResponseStreamId(RESPONSE_STREAM)));
     }
 
-    /**
-     * Needs no running node.
-     *
-     * @return log positions of the snapshots that can be loaded, the newest first.
-     */
+    /** Returns the positions of complete snapshots, newest first. The node need not be running. */
     public static List<Long> snapshots(final Path clusterDir) {
         final Set<Long> module = new TreeSet<>();
         final Set<Long> service = new TreeSet<>();
@@ -92,9 +76,7 @@ public final class NodeLog implements AutoCloseable {
         return positions;
     }
 
-    /**
-     * @return bytes that the newest snapshot takes on the disk; 0: there is none.
-     */
+    /** Returns the size of the newest snapshot in bytes, or 0 if there is none. */
     public long snapshotBytes() {
         final List<Long> snapshots = snapshots(clusterDir);
         long bytes = 0;
@@ -111,12 +93,11 @@ public final class NodeLog implements AutoCloseable {
     }
 
     /**
-     * Deletes all snapshots but the newest ones, and the log before a position, whole segments at a
-     * time.
+     * Deletes the old snapshots and the whole log segments before a position.
      *
-     * @param position at most that of the oldest snapshot to be kept.
-     * @throws io.aeron.exceptions.AeronException when the archive refuses, as it does while another
-     *     member reads the log there.
+     * @param position at most the position of the oldest kept snapshot.
+     * @throws io.aeron.exceptions.AeronException if the archive refuses, as it does while another
+     *     member replays those segments.
      */
     public Purged purge(final long position) {
         syncKeptSnapshots();
@@ -124,12 +105,12 @@ public final class NodeLog implements AutoCloseable {
         return new Purged(purgeSegments(position), snapshots);
     }
 
-    /** What replaces the purged data must be on the disk first. */
+    /** Syncs the kept snapshots, which must be durable before the data they replace is purged. */
     private void syncKeptSnapshots() {
         try {
             DurableFiles.syncTree(clusterDir.resolveSibling("archive"));
         } catch (final NoSuchFileException purgedMeanwhile) {
-            // The other purge has synced them.
+            // A concurrent purge deleted a file, so it has already synced the snapshots.
             return;
         } catch (final IOException failure) {
             throw new IllegalStateException(
@@ -157,15 +138,15 @@ public final class NodeLog implements AutoCloseable {
         } catch (final ArchiveException e) {
             final Recording now = recording(recordingId);
             if (now != null && now.startPosition >= base) {
-                return 0; // the node and a command did it at once
+                return 0; // a concurrent purge has already deleted the segments
             }
             throw e;
         }
     }
 
     /**
-     * Their entries stay on record; what is loaded is always the newest. From the newest back to
-     * the first that is gone: a year has thousands.
+     * Purges old snapshots' recordings. Their entries stay in recording.log and number thousands
+     * per year, so the search goes backwards and stops at the first purged recording.
      */
     private long purgeSnapshots() {
         final List<Long> old = new ArrayList<>();
@@ -180,10 +161,8 @@ public final class NodeLog implements AutoCloseable {
     }
 
     /**
-     * The node may record another snapshot at this moment, of which only a part is on record yet:
-     * old is only what is older than those that are kept.
-     *
-     * @return recordings of snapshots that nobody needs, the newest first.
+     * Returns the recordings of snapshots older than the kept ones, newest first. Comparing
+     * positions protects a snapshot that is still being recorded.
      */
     static List<Long> oldSnapshots(final Path clusterDir) {
         final List<Long> kept = snapshots(clusterDir).stream().limit(KEPT_SNAPSHOTS).toList();
@@ -201,9 +180,7 @@ public final class NodeLog implements AutoCloseable {
         return old;
     }
 
-    /**
-     * @return false: somebody else has done it, as the node and a command may do it at once.
-     */
+    /** Returns false if a concurrent purge has already deleted the recording. */
     private boolean purgeRecording(final long recordingId) {
         try {
             archive.purgeRecording(recordingId);
@@ -224,9 +201,7 @@ public final class NodeLog implements AutoCloseable {
 
     private record Recording(long startPosition, long length, int termLength, int segmentLength) {}
 
-    /**
-     * @return null: the archive has none of this id.
-     */
+    /** Returns the recording with this id, or null if the archive has none. */
     private Recording recording(final long recordingId) {
         final Recording[] found = new Recording[1];
         archive.listRecording(

@@ -32,15 +32,14 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The newest snapshot of a node as a backup: a data directory with that snapshot, the code of
- * functions and an empty log that begins there. A snapshot never changes, so the node runs on while
- * it is copied.
+ * Builds a backup from a node's newest snapshot: a data directory with the snapshot, the function
+ * code and an empty log. Snapshots are immutable, so the node keeps running during the copy.
  */
 public final class SnapshotBackup {
     public static final String CATALOG = "archive/archive.catalog";
     public static final String RECORDING_LOG = "cluster/" + RecordingLog.RECORDING_LOG_FILE_NAME;
 
-    /** The archive notes the end of a recording a moment after the snapshot is counted. */
+    /** How long to wait for the archive to record a new snapshot's stop position. */
     private static final long END_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long LOOK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -55,14 +54,14 @@ public final class SnapshotBackup {
 
     private final ByteArrayOutputStream catalog = new ByteArrayOutputStream();
 
-    /** Bytes in use by file: the rest of a segment is a hole. */
+    /** The used bytes of each segment file. The rest of a segment is sparse. */
     private final Map<String, Long> segments = new LinkedHashMap<>();
 
-    /** Takes the files of a backup, one after the other, the manifest last. */
+    /** Receives the files of a backup in order, with the manifest last. */
     public interface Target {
         void put(String name, Content content) throws IOException;
 
-        /** Takes a file that never changes. */
+        /** Adds an immutable file, which an implementation may link instead of copying. */
         default void putFixed(final String name, final Path file) throws IOException {
             try (InputStream in = Files.newInputStream(file)) {
                 put(name, in::transferTo);
@@ -70,14 +69,12 @@ public final class SnapshotBackup {
         }
     }
 
-    /** Of one file. */
+    /** Writes the content of one file. */
     public interface Content {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /**
-     * @throws IOException also where the node has no snapshot.
-     */
+    /** Locates the node's newest snapshot, and throws if there is none. */
     public SnapshotBackup(final Path nodeDir) throws IOException {
         this.nodeDir = nodeDir;
         final Path clusterDir = nodeDir.resolve("cluster");
@@ -107,19 +104,17 @@ public final class SnapshotBackup {
         }
     }
 
-    /** The time of the snapshot by the log, so the same on all nodes. */
+    /** Returns the snapshot's cluster time, which is the same on all nodes. */
     Instant time() {
         return Instant.ofEpochSecond(TimeUnit.NANOSECONDS.toSeconds(parts.get(0).timestamp));
     }
 
-    /** Of the snapshot. */
+    /** Returns the snapshot's size, excluding function code. */
     long bytes() {
         return segments.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /**
-     * @param cell what the manifest calls the cell.
-     */
+    /** Writes the backup. {@code cell} is the cluster's name in the manifest. */
     public void writeTo(final Target target, final String cell, final int node) throws IOException {
         for (final Map.Entry<String, Long> segment : segments.entrySet()) {
             target.put(segment.getKey(), out -> copy(segment.getKey(), segment.getValue(), out));
@@ -139,7 +134,7 @@ public final class SnapshotBackup {
         target.put(BackupManifest.FILE, out -> out.write(manifest.toBytes()));
     }
 
-    /** Returns its bytes. */
+    /** Writes the function code and returns its total size in bytes. */
     private long writeCode(final Target target) throws IOException {
         long bytes = 0;
         for (final Path file : CodeStore.filesOf(nodeDir)) {
@@ -148,7 +143,7 @@ public final class SnapshotBackup {
                 target.putFixed(nodeDir.relativize(file).toString(), file);
                 bytes += length;
             } catch (final NoSuchFileException e) {
-                // What no function names may go meanwhile.
+                // Unreferenced code may be deleted during the backup.
                 if (Files.exists(file)) {
                     throw e;
                 }
@@ -171,11 +166,7 @@ public final class SnapshotBackup {
         }
     }
 
-    /**
-     * Keeps the catalog's entries of snapshot and log.
-     *
-     * @return whether all are there and complete.
-     */
+    /** Copies the catalog entries of the snapshot and log. Returns false if one is incomplete. */
     private boolean readCatalog() throws IOException {
         final byte[] all = Files.readAllBytes(nodeDir.resolve(CATALOG));
         final UnsafeBuffer buffer = new UnsafeBuffer(all);
@@ -233,7 +224,7 @@ public final class SnapshotBackup {
         return true;
     }
 
-    /** The snapshot and its term. Aeron writes such a list to files alone. */
+    /** Returns a recording.log with the snapshot and its term, built in a temporary file. */
     private byte[] recordingLog() throws IOException {
         final Path scratch = Files.createTempDirectory(nodeDir, "backup-");
         try (RecordingLog log = new RecordingLog(scratch.toFile(), true)) {

@@ -14,15 +14,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the disk of a node from filling: has the cell take snapshots while this node leads, deletes
- * the log and the snapshots that nobody needs, and says when space is short. On a thread of its
- * own, which looks once a second and reads counters.
+ * Keeps a node's disk from filling up: requests snapshots while leader, purges old log and
+ * snapshots, and reports low disk space. A dedicated thread checks once a second.
  */
 public final class StorageKeeper implements AutoCloseable {
     private static final long INTERVAL_MS = 1_000;
     private static final long JOIN_MS = 10_000;
 
-    /** After a snapshot that was asked for and not taken, or a purge that was refused. */
+    /** The delay before retrying a snapshot request or a refused purge. */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final BerthNode.Context ctx;
@@ -32,7 +31,7 @@ public final class StorageKeeper implements AutoCloseable {
     private final StorageNews news;
     private final BackgroundThread thread;
 
-    // Of the keeper's thread.
+    // Owned by the keeper's thread.
     private Level level = Level.AMPLE;
     private List<Long> snapshots = List.of();
     private long snapshotCount = -1;
@@ -68,7 +67,7 @@ public final class StorageKeeper implements AutoCloseable {
         return keeper;
     }
 
-    /** Those of one host mostly share a disk. */
+    /** Counts the members on this host, which usually share a disk. */
     private static int nodesOnHost(final NodeConfiguration configuration) {
         final String host = MemberEndpoints.host(configuration.self().archive());
         return (int)
@@ -150,7 +149,7 @@ public final class StorageKeeper implements AutoCloseable {
             log.purge(to);
             purgedTo = to;
         } catch (final AeronException | IllegalStateException e) {
-            // As a rule another member reads the log there; it is done in a moment.
+            // Usually another member is replaying those segments, so retry later.
             purgeAgainNs = nowNs + RETRY_NS;
             if (level == Level.LOW) {
                 ctx.log().accept("disk: the log was not purged: " + Failures.describe(e));

@@ -2,7 +2,7 @@ package io.berth.node.storage;
 
 import io.berth.cluster.NodeStorage.Level;
 
-/** Says in a line what an operator should know of the free space, and each thing once. */
+/** Produces log messages about free disk space, without repeating them. */
 final class StorageNews {
     private final StorageRules rules;
     private Level told = Level.AMPLE;
@@ -13,9 +13,8 @@ final class StorageNews {
     }
 
     /**
-     * @param snapshotBytes of the newest snapshot; 0: none.
-     * @return what is new: less room than it takes for a level, or half of what was told, or enough
-     *     again and not for a moment only; null: nothing.
+     * Returns a message if the disk level has worsened, has improved by a factor-of-two margin, or
+     * is short and free space has halved since the last message. Otherwise returns null.
      */
     String next(final long freeBytes, final long snapshotBytes) {
         final Level level = rules.level(freeBytes, snapshotBytes);

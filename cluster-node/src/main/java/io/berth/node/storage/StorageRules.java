@@ -4,18 +4,15 @@ import io.berth.cluster.NodeStorage.Level;
 import io.berth.cluster.StoragePolicy;
 import java.util.List;
 
-/**
- * Decides when a snapshot is due, up to where the log can go, and when the disk is short. Bytes and
- * nanoseconds; no clock, no disk.
- */
+/** Pure rules for when to snapshot, how far to purge the log, and when disk space is short. */
 final class StorageRules {
-    /** The disk is short below this many times the space at which it is low. */
+    /** The SHORT threshold, as a multiple of the LOW threshold. */
     private static final int SHORT_FACTOR = 16;
 
-    /** Of the free space, for what could be less: the less is free, the less it may be. */
+    /** Log growth and retention are capped at the free space divided by this. */
     private static final int SHARE_OF_FREE = 4;
 
-    /** Not worth a snapshot, however long ago the last one was. */
+    /** The minimum log growth in bytes for a time-triggered snapshot. */
     private static final long LEAST_LOG = 1 << 20;
 
     private final long lowBytes;
@@ -23,9 +20,9 @@ final class StorageRules {
     private final int nodesOnDisk;
 
     /**
-     * @param lowBytes free space below which the disk is low.
-     * @param segmentBytes length of the files in which the log goes.
-     * @param nodesOnDisk nodes that write their snapshots to the same disk at the same time.
+     * @param lowBytes the free space below which the level is LOW.
+     * @param segmentBytes the length of a log segment file.
+     * @param nodesOnDisk the number of nodes that write snapshots to this disk simultaneously.
      */
     StorageRules(final long lowBytes, final long segmentBytes, final int nodesOnDisk) {
         this.lowBytes = lowBytes;
@@ -33,9 +30,7 @@ final class StorageRules {
         this.nodesOnDisk = nodesOnDisk;
     }
 
-    /**
-     * @param snapshotBytes of the newest snapshot; 0: none.
-     */
+    /** Returns the disk level, given the free space and the newest snapshot's size (0 if none). */
     Level level(final long freeBytes, final long snapshotBytes) {
         final long low = Math.max(lowBytes, 2 * wantedForSnapshot(snapshotBytes));
         if (freeBytes < low) {
@@ -44,14 +39,14 @@ final class StorageRules {
         return freeBytes / SHORT_FACTOR < low ? Level.SHORT : Level.AMPLE;
     }
 
-    /** Free bytes without which no snapshot is asked for. */
+    /** Returns the free bytes required before a snapshot is requested. */
     long wantedForSnapshot(final long snapshotBytes) {
         return nodesOnDisk * DiskSpace.forSnapshot(snapshotBytes);
     }
 
     /**
-     * @param snapshots positions, the newest first.
-     * @param sinceNs how long ago the newest one was taken, or this node began.
+     * @param snapshots the snapshots' positions, newest first.
+     * @param sinceNs the time since the newest snapshot, or since the node started.
      */
     boolean isSnapshotDue(
             final StoragePolicy policy,
@@ -67,13 +62,11 @@ final class StorageRules {
         final long log = position - (snapshots.isEmpty() ? 0 : snapshots.get(0));
         return log >= most
                 || sinceNs >= policy.snapshotIntervalNs() && log >= LEAST_LOG
-                // The log goes only up to the second newest: two in a row free all that can be.
+                // A purge stops at the second-newest snapshot, so it takes two to free the log.
                 || level == Level.LOW && position - neededFrom(snapshots) >= worthwhile;
     }
 
-    /**
-     * @return before which the log can go.
-     */
+    /** Returns the position before which the log may be purged. */
     long purgeTo(
             final StoragePolicy policy,
             final long freeBytes,
@@ -84,10 +77,9 @@ final class StorageRules {
     }
 
     /**
-     * Whether to delete the log up to there: after each snapshot, and in small steps where the disk
-     * is short.
+     * Returns whether to purge: after each snapshot, and per segment while space is short.
      *
-     * @param purgedTo up to where it was deleted last; -1: not since the newest snapshot.
+     * @param purgedTo the last purge's position, or -1 if none ran since the newest snapshot.
      */
     boolean isPurgeDue(final Level level, final long purgedTo, final long to) {
         return purgedTo < 0 || level != Level.AMPLE && to - purgedTo >= segmentBytes;

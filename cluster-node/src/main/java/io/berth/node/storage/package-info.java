@@ -1,2 +1,2 @@
-/** What a node keeps on its disk over time: snapshots, the purging of the log, code and backups. */
+/** Manages a node's disk: snapshots, log purging, function code and backups. */
 package io.berth.node.storage;
