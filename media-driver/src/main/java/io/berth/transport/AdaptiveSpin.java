@@ -5,9 +5,9 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Looks out for a moment before a thread blocks, for as long as that pays: to wake a thread takes
- * as long as a datagram's way. Between two looks the processor is anybody's. Spins in vain get
- * rarer, so rare events and busy machines cost next to nothing.
+ * Spins briefly before a thread blocks, because a wake-up takes as long as a datagram's transit. It
+ * yields between polls and backs off after failed spins, so rare events and busy machines cost
+ * almost nothing.
  */
 public final class AdaptiveSpin {
 
@@ -15,9 +15,6 @@ public final class AdaptiveSpin {
     private final NanoClock clock;
     private final Backoff backoff = new Backoff();
 
-    /**
-     * @param longestNs of a spin.
-     */
     public AdaptiveSpin(final long longestNs) {
         this(longestNs, SystemNanoClock.INSTANCE);
     }
@@ -27,7 +24,7 @@ public final class AdaptiveSpin {
         this.clock = clock;
     }
 
-    /** Returns when the condition holds, or it is better to block. */
+    /** Spins until the condition holds or the caller should block instead. */
     public void until(final BooleanSupplier condition) {
         if (!backoff.tries()) {
             return;
@@ -35,7 +32,7 @@ public final class AdaptiveSpin {
         final long endNs = clock.nanoTime() + longestNs;
         while (!condition.getAsBoolean()) {
             Thread.yield();
-            // Also where it holds by now: a thread that is woken need not queue for a processor.
+            // A late success counts as a failure: on a busy CPU, a woken thread would run sooner.
             if (clock.nanoTime() - endNs > 0) {
                 backoff.inVain();
                 return;

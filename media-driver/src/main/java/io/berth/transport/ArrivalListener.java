@@ -1,10 +1,10 @@
 package io.berth.transport;
 
-/** Hears of what a media driver receives, on the driver's thread. */
+/** A listener for a media driver's incoming traffic, called on the driver's thread. */
 public interface ArrivalListener {
-    /** Data has arrived; heartbeats are none. */
+    /** Reports a data packet. Heartbeats are not reported. */
     void onData(int streamId);
 
-    /** Somebody opens a stream to this process. */
+    /** Reports that a peer is opening a stream to this process. */
     void onStream();
 }

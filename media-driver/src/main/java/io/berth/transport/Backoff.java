@@ -1,17 +1,17 @@
 package io.berth.transport;
 
 /**
- * Says whether to try what pays only at times. After each try in vain twice as many are left out.
- * Threads may share one: a count that is lost does no harm.
+ * Exponential backoff for an optimisation that only sometimes pays off: each failure doubles the
+ * number of skipped attempts. Threads may share an instance, as lost updates are harmless.
  */
 public final class Backoff {
-    /** Most tries that are left out in a row. */
+    /** The maximum number of consecutive skipped attempts. */
     static final int MAX_SKIPS = 255;
 
     private int penalty;
     private int skips;
 
-    /** Whether to try this time. */
+    /** Returns true to make this attempt, or false to skip it. */
     public boolean tries() {
         if (skips > 0) {
             skips--;

@@ -5,19 +5,16 @@ import java.math.RoundingMode;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/**
- * Notices that the machine's clock was set, for the log: times in it, and those of other machines,
- * make a leap there. One thread.
- */
+/** Logs jumps of the system clock, which explain gaps in log timestamps. Single-threaded. */
 public final class ClockWatch {
-    /** What a time server corrects in small steps is not worth a line. */
+    /** The smallest jump to log. Small NTP corrections are ignored. */
     private static final long LEAST_STEP_MS = 500;
 
     private final LongSupplier machineMs;
     private final LongSupplier steadyMs;
     private long offsetMs;
 
-    /** Watches the machine's clock by that of the process. */
+    /** Compares the system clock with the monotonic {@link ProcessClock}. */
     public ClockWatch() {
         this(System::currentTimeMillis, ProcessClock.INSTANCE::time);
     }
@@ -28,11 +25,7 @@ public final class ClockWatch {
         offsetMs = offset();
     }
 
-    /**
-     * Looks whether it was set since the last look.
-     *
-     * @param log takes a line then.
-     */
+    /** Logs a line if the system clock has jumped since the last report. */
     public void look(final Consumer<String> log) {
         final long now = offset();
         final long stepMs = now - offsetMs;

@@ -11,10 +11,9 @@ import java.util.function.ToIntFunction;
 import org.agrona.BitUtil;
 
 /**
- * Keeps messages that nobody waits for until the next datagram of their stream leaves, and puts
- * them in front of it. A datagram costs far more than its bytes: it wakes a process. To Aeron this
- * is a network with a short delay; the order stays. Nothing is kept where messages are further
- * apart than they may wait. On the driver's thread.
+ * Holds back non-urgent messages and prepends them to their stream's next datagram, since each
+ * datagram wakes a process. Order is preserved. Nothing is held if messages are further apart than
+ * their allowed delay. Runs on the driver's thread.
  */
 final class Cork {
     private final CorkRule rule;
@@ -26,9 +25,7 @@ final class Cork {
     private long dataNs;
     private long dueNs;
 
-    /**
-     * @param socket sends a datagram, and says how many bytes have left.
-     */
+    /** {@code socket} sends a datagram and returns the number of bytes sent. */
     Cork(final CorkRule rule, final int mtuLength, final ToIntFunction<ByteBuffer> socket) {
         this.rule = rule;
         this.socket = socket;
@@ -36,9 +33,7 @@ final class Cork {
         first = new DataHeaderFlyweight(kept);
     }
 
-    /**
-     * @return bytes that count as sent; what is kept and then lost is asked for again.
-     */
+    /** Sends or holds a datagram. Held bytes count as sent; Aeron retransmits them if lost. */
     int send(final ByteBuffer datagram, final long nowNs) {
         final int length = datagram.remaining();
         final boolean isData = isData(datagram);
@@ -69,7 +64,7 @@ final class Cork {
         return kept.position() == 0;
     }
 
-    /** Sends what may wait no longer. @return time until the rest is due, at most this. */
+    /** Sends the held data if due. Returns the time until it is due, at most {@code mostNs}. */
     long poll(final long nowNs, final long mostNs) {
         if (!isEmpty() && (nowNs - dueNs >= 0 || rule.isNeeded())) {
             flush(true);
@@ -77,7 +72,7 @@ final class Cork {
         return isEmpty() ? mostNs : Math.min(mostNs, dueNs - nowNs);
     }
 
-    /** Before the socket is closed. */
+    /** Flushes the held data. Must be called before the socket is closed. */
     void close() {
         if (!isEmpty()) {
             flush(true);
@@ -100,7 +95,7 @@ final class Cork {
                 && frame.headerType() == HDR_TYPE_DATA;
     }
 
-    /** A datagram is one piece of one term. */
+    /** Returns whether the current frame fits and directly continues the held data in its term. */
     private boolean follows(final int length) {
         return length <= kept.remaining()
                 && frame.sessionId() == first.sessionId()
@@ -109,7 +104,7 @@ final class Cork {
                 && frame.termOffset() == first.termOffset() + kept.position();
     }
 
-    /** The least of its messages. */
+    /** Returns the shortest allowed delay of the datagram's messages. */
     private long patienceNs(final ByteBuffer datagram) {
         long leastNs = Long.MAX_VALUE;
         int at = datagram.position();

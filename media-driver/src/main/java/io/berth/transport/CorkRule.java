@@ -2,20 +2,17 @@ package io.berth.transport;
 
 import org.agrona.DirectBuffer;
 
-/** Which messages of one endpoint may wait for the next datagram. On the driver's thread. */
+/** Decides which of an endpoint's messages may be delayed. Called on the driver's thread. */
 @FunctionalInterface
 public interface CorkRule {
-    /**
-     * @param buffer has a whole message at the offset, of any content.
-     * @return how long it may wait, 0: not at all.
-     */
+    /** Returns how long a complete but unvalidated message may be delayed, or 0 to send it now. */
     long patienceNs(int streamId, DirectBuffer buffer, int offset, int length);
 
-    /** Whether what waits is needed by now. */
+    /** Returns whether the held messages have become urgent. */
     default boolean isNeeded() {
         return false;
     }
 
-    /** What waited has left. @param isAlone without a datagram that had to leave anyway. */
+    /** Reports a flush. {@code isAlone} is true if no other datagram prompted it. */
     default void onSent(final boolean isAlone) {}
 }

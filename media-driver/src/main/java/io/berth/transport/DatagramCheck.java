@@ -60,7 +60,7 @@ final class DatagramCheck {
         return true;
     }
 
-    /** A setup message has the offset at the same place as a data frame. */
+    /** Reads the term offset, which SETUP and data frames store at the same position. */
     private static int termOffset(final UnsafeBuffer datagram, final int at) {
         return datagram.getInt(at + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, LITTLE_ENDIAN);
     }

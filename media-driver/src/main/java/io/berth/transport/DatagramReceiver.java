@@ -20,27 +20,21 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Takes datagrams from a channel of IPv4 without an object for each.
+ * Receives IPv4 datagrams without allocating. The JDK caches only the last sender's address, so
+ * alternating senders cost five objects per datagram. This class caches all senders.
  *
- * <p>The JDK remembers the address of the last sender only. Where two or more take turns, as
- * clients, workers and nodes do at a leader, every datagram makes five objects of about 120 bytes:
- * at 1,000 calls a second half a megabyte a second, which is all that a leader throws away. Here
- * senders are remembered by their eight bytes of address and port.
- *
- * <p>It calls what the JDK's channel itself calls, past its lock. So a channel must be read by the
- * thread of the selector that it is registered with, as the driver's receiver and sender do: the
- * JDK closes a descriptor only when it is registered no more. Where a JDK has no such method, or
- * does not open {@code sun.nio.ch}, it is not {@linkplain #isUsable() usable}, and the JDK's own
- * way is taken.
+ * <p>It calls the JDK's native method without the channel's lock. Only the thread of the channel's
+ * selector may therefore read, because the JDK keeps a registered descriptor open. If {@code
+ * sun.nio.ch} is inaccessible, the receiver is not {@linkplain #isUsable() usable}.
  */
 final class DatagramReceiver {
-    /** Senders that are remembered; when there are more, all are forgotten. */
+    /** The capacity of the sender cache, which is cleared when full. */
     private static final int MAX_SENDERS = 4_096;
 
-    /** What the kernel may write there is an address of at most 28 bytes. */
+    /** The size of the sockaddr buffer. The kernel writes at most 28 bytes. */
     private static final int ADDRESS_LENGTH = 128;
 
-    /** Family (2 bytes; on some systems 1 after a length), port (2), address (4). */
+    /** The sockaddr_in layout: family (2 bytes), port (2 bytes), address (4 bytes). */
     private static final int PORT_OFFSET = 2;
 
     private static final int HOST_OFFSET = 4;
@@ -71,11 +65,7 @@ final class DatagramReceiver {
         }
     }
 
-    /**
-     * Of a channel that does not block.
-     *
-     * @param family of its addresses.
-     */
+    /** Creates a receiver for a non-blocking channel. */
     static DatagramReceiver of(final DatagramChannel channel, final ProtocolFamily family) {
         return of(channel, family, MAX_SENDERS);
     }
@@ -87,15 +77,12 @@ final class DatagramReceiver {
         return new DatagramReceiver(channel, isForMany ? descriptorOf(channel) : null, mostSenders);
     }
 
-    /**
-     * Whether it may be used. A connected channel has one sender, whom the JDK remembers; addresses
-     * of IPv6 are longer; and a JDK may not allow it.
-     */
+    /** Returns false for connected channels, IPv6, and JDKs that deny the reflective access. */
     boolean isUsable() {
         return descriptor != null;
     }
 
-    /** Null where the JDK does not tell. */
+    /** Returns the channel's file descriptor, or null if the JDK denies access. */
     private static FileDescriptor descriptorOf(final DatagramChannel channel) {
         try {
             final Method method = channel.getClass().getDeclaredMethod("getFD");
@@ -134,10 +121,8 @@ final class DatagramReceiver {
     }
 
     /**
-     * Takes one datagram; what does not fit into the buffer is cut off.
-     *
-     * @param buffer direct, filled from its start to its position then.
-     * @return its sender; null when none has come.
+     * Reads one datagram into a direct buffer, truncating it to fit, and sets the position to its
+     * length. Returns the sender, or null if no datagram is waiting.
      */
     InetSocketAddress receive(final ByteBuffer buffer) {
         buffer.clear();

@@ -23,8 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Takes up to {@link DriverSetup#MAX_DATAGRAMS} datagrams from its socket where the driver takes
- * one in each of its cycles. On the thread of the driver's receiver.
+ * Reads up to {@link DriverSetup#MAX_DATAGRAMS} datagrams per duty cycle, where Aeron reads one.
+ * Runs on the driver's receiver thread.
  */
 class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     private final SocketWaiter waiter;
@@ -40,8 +40,8 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     private RttMeasurementFlyweight roundTrip;
 
     /**
-     * @param waiter told of its sockets, null: nobody waits for them.
-     * @param sources what others send is dropped.
+     * @param waiter watches this endpoint's sockets, or is null if the driver polls.
+     * @param sources accepts the allowed source addresses.
      */
     DrainingReceiveEndpoint(
             final UdpChannel udpChannel,
@@ -172,7 +172,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         }
     }
 
-    /** Destinations added by hand have sockets of their own, which are left to the driver. */
+    /** Reads further datagrams, except on multi-destination endpoints, which Aeron polls. */
     private int drain(final UnsafeBuffer buffer, final int transportIndex) {
         final ByteBuffer bytes = buffer.byteBuffer();
         if (bytes == null || hasDestinationControl()) {
@@ -217,7 +217,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         }
     }
 
-    /** The driver's poller has one buffer for all datagrams. */
+    /** Creates the flyweights once, since the driver's poller reuses a single buffer. */
     private void wrap(final UnsafeBuffer buffer) {
         if (wrapped != buffer) {
             wrapped = buffer;

@@ -23,9 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Takes up to {@link DriverSetup#MAX_DATAGRAMS} of what receivers say from its socket where the
- * driver takes one in each of its cycles, or in one of six while it sends. On the thread of the
- * driver's sender.
+ * Reads up to {@link DriverSetup#MAX_DATAGRAMS} control messages from receivers per poll, where
+ * Aeron reads one. Runs on the driver's sender thread.
  */
 public class DrainingSendEndpoint extends SendChannelEndpoint {
     private final SocketWaiter waiter;
@@ -42,9 +41,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private RttMeasurementFlyweight roundTrip;
     private ResponseSetupFlyweight responseSetup;
 
-    /**
-     * @param waiter told of its socket, null: nobody waits for it.
-     */
+    /** The waiter watches this endpoint's socket, and is null if the driver polls. */
     public DrainingSendEndpoint(
             final UdpChannel channel,
             final AtomicCounter statusIndicator,
@@ -76,7 +73,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         }
     }
 
-    /** A heartbeat that is left out counts as sent. */
+    /** Sends or corks a frame. A redundant heartbeat is dropped but reported as sent. */
     @Override
     public int send(final ByteBuffer frame) {
         if (heartbeats.isNeedless(frame, clock.nanoTime())) {
@@ -120,7 +117,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         drain(buffer);
     }
 
-    /** Nobody asks for lost data before he has sent a status message. */
+    /** Drains only after a status message, which always precedes NAKs, has set the conductor. */
     @Override
     public void onNakMessage(
             final NakFlyweight message,
@@ -175,7 +172,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         }
     }
 
-    /** The driver's poller has one buffer for all datagrams. */
+    /** Creates the flyweights once, since the driver's poller reuses a single buffer. */
     private void wrap(final UnsafeBuffer buffer) {
         if (wrapped != buffer) {
             wrapped = buffer;

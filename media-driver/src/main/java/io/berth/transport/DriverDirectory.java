@@ -24,29 +24,28 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 
 /**
- * The directory of a media driver, held by one process. A driver begins and ends by emptying its
- * directory; so nobody gets one that holds anything else, and only a driver's files are ever
- * deleted.
+ * A media driver's directory, locked by one process. A driver empties its directory at start and
+ * exit, so a directory with other files is refused, and only driver files are deleted.
  *
- * <p>A locked file beside it, {@code <directory>.lock}, says that its owner lives. The system gives
- * the lock back at any kind of death, also of a process that is out of sight, in a container; and
- * the file is what tells a directory that Berth left behind from that of another program.
+ * <p>The lock is on the sibling file {@code <directory>.lock}. The operating system releases it
+ * when the owner dies, even in another container. The file also distinguishes Berth's leftover
+ * directories from those of other programs.
  */
 public final class DriverDirectory implements AutoCloseable {
     private static final String LOCK = ".lock";
 
-    /** So begin the names of directories that Berth gives. */
+    /** The name prefix of the directories that Berth creates. */
     private static final String OURS = "berth-";
 
-    /** Who clears up after the dead holds their locks for a moment. */
+    /** How long to wait for a lock, which another process's clean-up may hold briefly. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * Lock files of this process are among its properties. None of them may be opened again:
-     * closing any handle of a file gives up the locks that the process has on it. A function may
-     * bring these classes a second time, so a field of them would not do.
+     * The prefix of system properties that record this process's lock files. A held file must not
+     * be reopened, as closing any handle releases the lock. A static field would not do, because a
+     * function may load these classes a second time.
      */
     private static final String HELD = "io.berth.transport.lock:";
 
@@ -63,11 +62,10 @@ public final class DriverDirectory implements AutoCloseable {
     }
 
     /**
-     * Refuses a directory that holds something that must last, under whatever name.
+     * Throws IllegalArgumentException if the directory contains persistent data, even by a link.
      *
-     * @param key of the setting that names the directory.
-     * @param lasting what must not be in it, by the keys of their settings.
-     * @throws IllegalArgumentException with one line.
+     * @param key the name of the directory's setting.
+     * @param lasting the persistent paths, by the names of their settings.
      */
     public static void requireApart(
             final String key, final Path directory, final Map<String, Path> lasting) {
@@ -88,16 +86,14 @@ public final class DriverDirectory implements AutoCloseable {
                 });
     }
 
-    /** What a link names, lest a driver deletes the link and makes a directory in its place. */
+    /** Resolves a symbolic link, which the driver would otherwise replace with a directory. */
     public static Path resolve(final Path directory) {
         return Files.isSymbolicLink(directory) ? real(directory) : directory;
     }
 
     /**
-     * Takes a new directory in shared memory, for a driver that nobody looks for, and clears what
-     * dead processes of Berth left there.
-     *
-     * @param name begins with {@value #OURS}.
+     * Locks a new, uniquely named directory in shared memory, after deleting abandoned ones. The
+     * name must start with {@value #OURS}.
      */
     public static DriverDirectory takeNew(final String name) {
         clearAbandoned();
@@ -107,31 +103,28 @@ public final class DriverDirectory implements AutoCloseable {
                 "another process");
     }
 
-    /** Clears what dead processes of Berth left in shared memory. */
+    /** Deletes the driver directories that dead Berth processes left in shared memory. */
     public static void clearAbandoned() {
         clearAbandoned(sharedMemory());
     }
 
-    /** Where drivers have their directories unless told otherwise. */
+    /** Returns the parent of Aeron's default driver directory. */
     private static Path sharedMemory() {
         return Path.of(CommonContext.AERON_DIR_PROP_DEFAULT).toAbsolutePath().getParent();
     }
 
-    /**
-     * Deletes what drivers of Berth left whose processes are dead. Whoever starts there at the same
-     * time waits for the moment that it takes.
-     */
+    /** Deletes the abandoned driver directories under {@code memory}. */
     static void clearAbandoned(final Path memory) {
         try (DirectoryStream<Path> locks = Files.newDirectoryStream(memory, OURS + "*" + LOCK)) {
             for (final Path lockFile : locks) {
                 clearIfAbandoned(lockFile);
             }
         } catch (final IOException | DirectoryIteratorException ex) {
-            return; // nothing that its owner has to hear of
+            return; // the clean-up is best effort
         }
     }
 
-    /** Deletes what the driver of a dead process of Berth left there, and nothing else. */
+    /** Deletes the driver files in this directory if the Berth process that owned it is dead. */
     public static void clear(final Path directory) {
         clearIfAbandoned(lockFile(directory.toAbsolutePath()));
     }
@@ -150,16 +143,15 @@ public final class DriverDirectory implements AutoCloseable {
                 new DriverDirectory(directory, lockFile, channel).close();
             }
         } catch (final IOException ex) {
-            return; // another user's
+            return; // the lock file belongs to another user
         }
     }
 
     /**
-     * Starts a driver in it, closed with it; on one thread, or none.
+     * Starts a shared-thread or invoker-mode driver, which is closed with this directory.
      *
-     * @param streamsLength room for the streams that it can't do without, in bytes.
-     * @throws DriverStartException with one line where there is too little room: what is written to
-     *     memory that is not there ends in an error of the JVM.
+     * @param streamsLength the bytes that the driver's essential streams need.
+     * @throws DriverStartException if shared memory is short, which would later crash the JVM.
      */
     public MediaDriver launch(final MediaDriver.Context context, final long streamsLength) {
         final long needed = DriverFiles.length(context) + streamsLength;
@@ -201,12 +193,11 @@ public final class DriverDirectory implements AutoCloseable {
     }
 
     /**
-     * Takes a directory for a driver, and clears what a dead one of Berth left there.
+     * Locks a directory for a driver, and deletes the files that a dead Berth driver left there.
      *
-     * @param key of the setting that names it.
-     * @param others who would have it otherwise, as "another worker".
-     * @throws DriverStartException with one line where it is in use, or holds what Berth did not
-     *     make.
+     * @param key the name of the directory's setting.
+     * @param others the likely lock holder for the error message, such as "another worker".
+     * @throws DriverStartException if the directory is in use or holds foreign files.
      */
     public static DriverDirectory take(
             final String key, final Path directory, final String others) {
@@ -262,9 +253,7 @@ public final class DriverDirectory implements AutoCloseable {
                         + " dedicated directory, or remove it if nothing uses it");
     }
 
-    /**
-     * @return null when somebody else has it for longer than that.
-     */
+    /** Returns the locked channel, or null if the lock is still held after {@code patienceNs}. */
     private static FileChannel lock(final Path lockFile, final long patienceNs) throws IOException {
         final long startNs = System.nanoTime();
         while (true) {
@@ -291,7 +280,7 @@ public final class DriverDirectory implements AutoCloseable {
             channel = FileChannel.open(lockFile, StandardOpenOption.WRITE);
             lock = channel.tryLock();
             if (lock != null && !file.equals(identity(lockFile))) {
-                lock = null; // its last owner took it away meanwhile
+                lock = null; // the previous owner deleted the file after it was opened
             }
         } catch (final OverlappingFileLockException | NoSuchFileException ex) {
             lock = null;
@@ -317,7 +306,7 @@ public final class DriverDirectory implements AutoCloseable {
         return key == null ? file : key;
     }
 
-    /** Closes the driver, deletes what it left, and gives the directory back. */
+    /** Closes the driver, deletes its files and releases the lock. */
     @Override
     public void close() {
         if (channel.isOpen()) {
@@ -331,14 +320,14 @@ public final class DriverDirectory implements AutoCloseable {
         try {
             Files.deleteIfExists(lockFile);
         } catch (final IOException ex) {
-            // An unlocked one does no harm.
+            // A leftover unlocked file is harmless.
         } finally {
             CloseHelper.quietClose(channel);
             System.getProperties().remove(HELD + lockFile);
         }
     }
 
-    /** Also through links and mounts, and where neither is there yet. */
+    /** Returns whether the path is in the directory, following links. Neither need exist. */
     private static boolean holds(final Path directory, final Path path) {
         final Path outer = real(directory);
         for (Path at = real(path); at != null; at = at.getParent()) {

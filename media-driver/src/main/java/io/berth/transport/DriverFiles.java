@@ -25,19 +25,19 @@ import org.agrona.SystemUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 
-/** What a media driver of Berth leaves in its directory, told from everything else. */
+/** Recognises, inspects and deletes the files in a media driver's directory. */
 final class DriverFiles {
-    /** Where a node has the marks of archive and consensus module. */
+    /** The subdirectory for the mark files of a node's archive and consensus module. */
     private static final String MARKS = "marks";
 
     private static final List<String> FILES =
             List.of(CncFileDescriptor.CNC_FILE, "loss-report.dat");
 
-    /** Directories, with what the names of their files contain. */
+    /** The known subdirectories, each with a substring that its file names contain. */
     private static final Map<String, String> DIRECTORIES =
             Map.of("publications", ".logbuffer", "images", ".logbuffer", MARKS, "-mark");
 
-    /** A driver that lives says so once a second. */
+    /** How long to watch for a driver's heartbeat, which it updates once a second. */
     private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
 
     private static final int KEPT_FOR_ERRORS = 64 << 10;
@@ -46,7 +46,7 @@ final class DriverFiles {
 
     private DriverFiles() {}
 
-    /** What a driver writes at its start, in bytes. */
+    /** Returns the bytes that a driver writes at start. */
     static long length(final MediaDriver.Context context) {
         return (long) CncFileDescriptor.META_DATA_LENGTH
                 + context.conductorBufferLength()
@@ -57,9 +57,8 @@ final class DriverFiles {
     }
 
     /**
-     * Gives back the memory of most of the room for errors, which a driver writes full of zeros and
-     * hardly ever needs: the end of its file, cut off and put back, takes none. No thread of the
-     * driver may run yet.
+     * Frees most of the zero-filled error buffer by truncating and re-extending the CnC file, which
+     * makes its tail sparse. Must be called before any driver thread runs.
      */
     static void freeRoomForErrors(final MediaDriver.Context context) {
         final File file = new File(context.aeronDirectory(), CncFileDescriptor.CNC_FILE);
@@ -68,7 +67,7 @@ final class DriverFiles {
             cnc.setLength(length(context) - context.errorBufferLength() + KEPT_FOR_ERRORS);
             cnc.setLength(length);
         } catch (final IOException ex) {
-            return; // not every system cuts off what is mapped
+            return; // some systems cannot truncate a mapped file
         }
     }
 
@@ -80,7 +79,7 @@ final class DriverFiles {
         return Files.isDirectory(directory.resolve(MARKS));
     }
 
-    /** Something in it that is not of a driver; none also where there is no such directory. */
+    /** Returns the first file that does not belong to a driver, or empty if there is none. */
     static Optional<Path> firstStranger(final Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return Optional.empty();
@@ -99,10 +98,7 @@ final class DriverFiles {
         return Optional.empty();
     }
 
-    /**
-     * Deletes a driver's files, and the directory if nothing else is in it. What can't be deleted
-     * stays.
-     */
+    /** Deletes a driver's files, and the directory if it is then empty. Failures are ignored. */
     static void delete(final Path directory) {
         if (!Files.isDirectory(directory)) {
             return;
@@ -126,7 +122,7 @@ final class DriverFiles {
         }
     }
 
-    /** A file, or a directory if it is empty. */
+    /** Deletes a file or an empty directory. */
     private static void deleteOne(final Path path) {
         path.toFile().delete();
     }
@@ -156,14 +152,14 @@ final class DriverFiles {
     }
 
     /**
-     * Whether a driver of another process works there: its heartbeat moves. What it says is the
-     * time by a clock that may have been set since, so the time itself proves nothing.
+     * Returns whether another process's driver runs in the directory. It watches for the heartbeat
+     * to change, because the timestamp itself may come from a different clock.
      */
     static boolean isDriverAlive(final Path directory) {
         return read(directory, (pid, toDriver) -> isOther(pid) && beats(toDriver)).orElse(false);
     }
 
-    /** When the driver there last said that it lives, by its own clock; none: there is none. */
+    /** Returns the driver's last heartbeat time by its own clock, or empty without a driver. */
     static Optional<Long> heartbeatMs(final Path directory) {
         return read(directory, (pid, toDriver) -> toDriver.consumerHeartbeatTime())
                 .filter(time -> time > 0);
@@ -185,7 +181,7 @@ final class DriverFiles {
                             new ManyToOneRingBuffer(
                                     CncFileDescriptor.createToDriverBuffer(bytes, metadata))));
         } catch (final RuntimeException ex) {
-            return Optional.empty(); // cut off, as by a disk that was full
+            return Optional.empty(); // the file is truncated, for example by a full disk
         } finally {
             BufferUtil.free(bytes);
         }

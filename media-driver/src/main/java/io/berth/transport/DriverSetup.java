@@ -16,55 +16,45 @@ import org.agrona.concurrent.status.CountersReader;
 import org.agrona.nio.TransportPoller;
 
 /**
- * What every media driver of Berth is set to, so that many streams can share a socket and a machine
- * may be busy.
+ * The settings shared by all of Berth's media drivers, for many streams and busy machines.
  *
- * <p>The driver takes one datagram from each of its sockets in a cycle. A cycle looks at every
- * stream, so with many of them it is long; and every stream that is connected says so five times a
- * second, idle or not, or ten times by another's driver, and its receiver five times. All sessions
- * of clients meet in one socket of the leader, all callers in one socket of a worker, all answers
- * in one of a client process: with 500 streams these get thousands of datagrams a second, which is
- * more than there are cycles, and what has no room is lost. So several are taken in a cycle, and
- * sockets have room for a pause. Receivers must not say it more rarely: a caller's way back opens
- * with it.
+ * <p>Aeron reads one datagram per socket and duty cycle. With 500 streams on one socket, heartbeats
+ * and status messages alone exceed that rate, so endpoints read in batches and socket buffers are
+ * large. Status messages must stay frequent, because they open a caller's response stream.
  *
- * <p>What was lost is asked for again, by default every 0.1 ms for each stream that misses
- * something. A sender that has no processor for a moment finds its socket full of that, and loses
- * the status messages among it, without which it may not send: 500 streams asked 257,000 times a
- * second and nothing came back. So it is asked for once in {@link #NAK_RETRY_NS}.
+ * <p>Aeron repeats a NAK every 0.1 ms per stream, which can flood a stalled sender's socket and
+ * displace the status messages that it needs. Berth uses {@link #NAK_RETRY_NS} instead.
  *
- * <p>Driver and clients live in one process. By default each takes the other for dead after 10 s of
- * silence, for good. Where the process stood still (a paused machine, SIGSTOP, no processor), that
- * is never true, and it costs the process: so they wait for {@link #STANDSTILL_NS}.
+ * <p>By default a driver and its clients declare each other dead after 10 s. Here they share a
+ * process, so silence only means a pause, and they wait for {@link #STANDSTILL_NS}.
  */
 public final class DriverSetup {
-    /** Most datagrams that are taken from one socket in a cycle of the driver. */
+    /** The maximum number of datagrams read from one socket per duty cycle. */
     public static final int MAX_DATAGRAMS = 128;
 
-    /** Room of a socket, in bytes, where the host allows it. */
+    /** The socket buffer size in bytes, if the host allows it. */
     public static final int SOCKET_BUFFER_LENGTH = 1 << 20;
 
-    /** What is missing is asked for after this, as it may only be late, in nanoseconds. */
+    /** The delay before the first NAK for a gap, which may only be a late datagram. */
     public static final long NAK_DELAY_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
-    /** What is still missing is asked for again after this, in nanoseconds. */
+    /** The interval between repeated NAKs for the same gap. */
     public static final long NAK_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** A process that stood still for no longer than this goes on, in nanoseconds. */
+    /** The longest process pause that a driver and its clients survive. */
     public static final long STANDSTILL_NS = TimeUnit.DAYS.toNanos(1);
 
-    /** Of the values of the counters of a stream: eight at most. */
+    /** The counter bytes per stream, which has at most eight counters. */
     private static final int STREAM_LENGTH = 8 * CountersReader.COUNTER_LENGTH;
 
-    /** Up to this number of sockets Aeron asks each endpoint, and makes no selection. */
+    /** An iteration threshold at which Aeron always polls endpoints instead of selecting. */
     private static final String ALL_SOCKETS = Integer.toString(Integer.MAX_VALUE);
 
     private DriverSetup() {}
 
     /**
-     * For the main method of a process of Berth's own, before anything else of Aeron: has clients
-     * that Aeron itself makes, as that of an archive, wait for their driver as {@link
-     * #newClientContext} does.
+     * Gives the clients that Aeron creates itself the driver timeout of {@link #newClientContext}.
+     * Call it from Berth's main methods, before any other use of Aeron.
      */
     public static void outliveStandstills() {
         if (System.getProperty(CommonContext.DRIVER_TIMEOUT_PROP_NAME) == null) {
@@ -75,23 +65,19 @@ public final class DriverSetup {
     }
 
     /**
-     * What a driver is made of; what is specific to it is set after this. Endpoints that Aeron is
-     * told to use by its system properties, to lose datagrams or to look at them, go first.
+     * Returns a driver context with the common settings. Endpoint suppliers named in Aeron's system
+     * properties, such as loss generators, take precedence over Berth's.
      */
     public static MediaDriver.Context newContext() {
         return newContext(null);
     }
 
-    /**
-     * As {@link #newContext()}, for a driver that has one thread.
-     *
-     * @param waiter with which that thread waits when it has nothing to do; null: it polls.
-     */
+    /** Like {@link #newContext()}, for one thread that idles on the waiter, or polls if null. */
     public static MediaDriver.Context newContext(final SocketWaiter waiter) {
         return newContext(waiter, SourceFilter.NONE);
     }
 
-    /** As {@link #newContext(SocketWaiter)}, for a driver that does not hear everybody. */
+    /** Like {@link #newContext(SocketWaiter)}, and filters datagrams by source address. */
     public static MediaDriver.Context newContext(
             final SocketWaiter waiter, final SourceFilter sources) {
         askForAllSocketsAtOnce();
@@ -129,17 +115,17 @@ public final class DriverSetup {
                 .nakUnicastRetryDelayRatio(NAK_RETRY_NS / NAK_DELAY_NS);
     }
 
-    /** Aeron warns on the error stream of each process where it gets less than it asks for. */
+    /** Caps a buffer size at the host's limit, to avoid Aeron's warning on standard error. */
     static int allowed(final SocketOption<Integer> option, final int wanted) {
         try (DatagramChannel probe = DatagramChannel.open()) {
             probe.setOption(option, wanted);
             return Math.min(wanted, probe.getOption(option));
         } catch (final IOException ex) {
-            return wanted; // the driver will say what is wrong
+            return wanted; // the driver will report the problem
         }
     }
 
-    /** Nothing arrives when it is time to ask for what was lost: the driver has to look itself. */
+    /** Supplies NAK delays and shortens the waits, as no datagram wakes the driver for a NAK. */
     private record NakTimes(SocketWaiter waiter) implements FeedbackDelayGenerator {
         @Override
         public long generateDelayNs() {
@@ -155,10 +141,8 @@ public final class DriverSetup {
     }
 
     /**
-     * What a client is made of whose driver is in the same process: they have one time, lest they
-     * take each other for dead, and it waits for a driver that stands still with it.
-     *
-     * @param directory of the driver.
+     * Returns a client context for a driver in this process. The client shares the driver's clock
+     * and tolerates process pauses, so neither declares the other dead.
      */
     public static Aeron.Context newClientContext(final String directory) {
         return new Aeron.Context()
@@ -167,7 +151,7 @@ public final class DriverSetup {
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(STANDSTILL_NS));
     }
 
-    /** As {@link #newClientContext}, for a driver that may be another process's. */
+    /** Returns a client context for a driver that may run in another process. */
     public static Aeron.Context newOutsideClientContext(final String directory) {
         return new Aeron.Context()
                 .aeronDirectoryName(directory)
@@ -175,10 +159,8 @@ public final class DriverSetup {
     }
 
     /**
-     * Gives a driver room for the counters of so many streams. With Aeron's own length that is 40
-     * MB of memory for each client and worker, written at its start.
-     *
-     * @param streams that it has open at a time, at most.
+     * Sizes a driver's counters for this many concurrent streams. Aeron's default would take 40 MB
+     * in each client and worker.
      */
     public static MediaDriver.Context withCountersFor(
             final MediaDriver.Context driver, final int streams) {
@@ -189,10 +171,9 @@ public final class DriverSetup {
     }
 
     /**
-     * Has drivers read only the sockets that their {@link SocketWaiter} has found readable. A cycle
-     * then makes at most one selection, where Aeron makes one for its sender and one for its
-     * receiver. Aeron has the setting for this once per process: so this is for the main method of
-     * a process whose drivers all have a waiter, before it makes the first one.
+     * Makes drivers read only the sockets that their {@link SocketWaiter} found readable, which
+     * takes one select per duty cycle instead of two. The setting is process-wide: call this from a
+     * main method before the first driver, and only if every driver has a waiter.
      */
     public static void readOnlyReadableSockets() {
         System.getProperties()
@@ -205,9 +186,8 @@ public final class DriverSetup {
     }
 
     /**
-     * A driver with few sockets asks each of them in every cycle, with a call of the kernel and an
-     * object that is thrown away; an idle one does little else. One call can ask for all. Read
-     * once, when the first driver of a process is made.
+     * Makes Aeron use one select for all sockets, instead of a system call and an allocation per
+     * socket and duty cycle. Aeron reads this setting when the first driver is created.
      */
     private static void askForAllSocketsAtOnce() {
         if (System.getProperty(TransportPoller.ITERATION_THRESHOLD_PROP_NAME) == null) {

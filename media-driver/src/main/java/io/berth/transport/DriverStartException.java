@@ -1,8 +1,6 @@
 package io.berth.transport;
 
-/**
- * This machine, as it is, does not let a media driver start; the message is one line that says why.
- */
+/** Thrown when the host prevents a media driver from starting. The message is one line. */
 public final class DriverStartException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

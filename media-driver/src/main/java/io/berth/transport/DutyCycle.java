@@ -8,23 +8,21 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * The duty cycle of a client or worker. It has a thread of its own, and an event loop may borrow
- * it.
+ * The duty cycle of a client or worker. It has a dedicated thread, but an event loop may borrow it
+ * to save two wake-ups per call.
  *
- * <p>A call that passes between an event loop and this thread costs a wake-up in each direction. So
- * a loop that is the only source of work runs the turns itself, and watches the sockets of the
- * media driver beside its own. The own thread then only keeps the timers. It takes the cycle back
- * when the loop has run no turn for work of its own for {@link #LOAN_NS}, so a loop that blocks or
- * is kept busy delays the cycle by no more than that. It also takes the cycle back when a second
- * thread brings work, so that several cores are used.
+ * <p>A loop that is the only source of work runs the turns itself and watches the driver's sockets,
+ * while the dedicated thread only handles timers. That thread takes the cycle back when the loop
+ * has run no work of its own for {@link #LOAN_NS}, which bounds the delay from a blocked loop, or
+ * when a second thread submits work, so that several cores are used.
  *
- * <p>A lock keeps the turns apart. The duty may therefore be written as if it had one thread.
+ * <p>A lock serialises the turns, so the duty can be written as single-threaded code.
  */
 public final class DutyCycle {
-    /** How long a loop keeps the cycle after it has brought work. */
+    /** How long a loop keeps the cycle after it last submitted work. */
     static final long LOAN_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** After so many turns in a row a loop returns to its own sockets. */
+    /** The maximum number of consecutive turns before a loop returns to its own sockets. */
     static final int MAX_TURNS = 16;
 
     /** The work of a cycle. No two of these methods run at the same time. */
@@ -32,13 +30,13 @@ public final class DutyCycle {
         /** Runs one turn, which must not block. Returns how much work it found. */
         int doWork();
 
-        /** Waits after a turn that found no work. Only the own thread calls it. */
+        /** Idles according to the last turn's work count. Only the dedicated thread calls this. */
         void idle(int work);
 
         /** Returns the time until the next turn is due, if nothing arrives before. */
         long longestWaitNs();
 
-        /** Returns whether the cycle is to end. */
+        /** Returns whether the cycle should stop. */
         boolean isOver();
     }
 
@@ -49,14 +47,10 @@ public final class DutyCycle {
         /** Runs the task after the loop's current work. Called on the loop. */
         void execute(Runnable task);
 
-        /**
-         * Runs the task whenever a socket of the driver is readable. Called on the loop.
-         *
-         * @return false if the system has refused that.
-         */
+        /** Runs the task on the loop whenever a driver socket is readable. False on failure. */
         boolean watch(Runnable task);
 
-        /** Ends {@link #watch}. Called on any thread. */
+        /** Cancels {@link #watch}. Called on any thread. */
         void unwatch();
     }
 
@@ -64,7 +58,7 @@ public final class DutyCycle {
     private final Runnable waker;
     private final NanoClock clock;
 
-    /** It is fair, as the own thread asks for it again as soon as it has released it. */
+    /** The lock is fair, because the dedicated thread reacquires it immediately. */
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private final ParkingWaiter parking = new ParkingWaiter();
@@ -72,20 +66,18 @@ public final class DutyCycle {
     private Throwable failure;
     private volatile boolean isEnded;
 
-    /** The own thread is to run a turn, even if the cycle is lent. */
+    /** Whether the dedicated thread must run a turn even though a loop has the cycle. */
     private volatile boolean isAsked;
 
     private volatile Borrower[] borrowers = {};
 
-    /** The last thread that brought work; null if it was no loop. */
+    /** The loop that last submitted work, or null if another kind of thread did. */
     private volatile Borrower source;
 
-    /** When the source last brought work. */
+    /** When work was last submitted. */
     private volatile long sourceNs;
 
-    /**
-     * Work that is brought before this time begins no loan, as two threads have just brought some.
-     */
+    /** The earliest time at which a loop may borrow again after two threads submitted work. */
     private volatile long noLoanBeforeNs;
 
     /** When the next turn of a lent cycle is due, if nothing arrives before. */
@@ -94,8 +86,8 @@ public final class DutyCycle {
     private volatile long parkedUntilNs;
 
     /**
-     * @param sockets of the media driver that the duty runs; null if it runs none.
-     * @param waker ends {@link Duty#idle}, from any thread.
+     * @param sockets the waiter of the media driver that the duty runs, or null if there is none.
+     * @param waker interrupts {@link Duty#idle} from any thread.
      */
     public DutyCycle(final SocketWaiter sockets, final Runnable waker) {
         this(sockets, waker, SystemNanoClock.INSTANCE);
@@ -122,8 +114,8 @@ public final class DutyCycle {
     }
 
     /**
-     * Makes the calling thread the cycle's own, and returns when the duty is over. What a turn
-     * throws on any thread ends the cycle, and is thrown here.
+     * Runs the duty, with the caller as the dedicated thread, until the duty is over. An exception
+     * from a turn on any thread stops the cycle and is rethrown here.
      */
     public void run(final Duty work) {
         duty = work;
@@ -183,7 +175,7 @@ public final class DutyCycle {
         return null;
     }
 
-    /** Returns the loop that has the cycle, or null if the own thread has it. */
+    /** Returns the loop that has the cycle, or null if the dedicated thread has it. */
     private Borrower holder(final long nowNs) {
         final long lastNs = sourceNs;
         return nowNs - lastNs < LOAN_NS && lastNs - noLoanBeforeNs >= 0 ? source : null;
@@ -220,7 +212,7 @@ public final class DutyCycle {
     private void park(final long nowNs) {
         final long untilNs = nowNs + Math.min(dueNs - nowNs, sourceNs + LOAN_NS - nowNs);
         parkedUntilNs = untilNs;
-        // A loop that has moved the time forward since has either seen the line above, or is seen.
+        // Recheck: a loop that made dueNs earlier may not have seen the new parkedUntilNs.
         if (dueNs - untilNs >= 0) {
             parking.await(untilNs - nowNs);
         }
@@ -238,7 +230,7 @@ public final class DutyCycle {
         isEnded = true;
     }
 
-    /** Does for a turn of a lent cycle what {@link Duty#idle} does, without the wait. */
+    /** Finishes a borrowed turn as {@link Duty#idle} would, but without waiting. */
     private void endTurn(final int work) {
         if (work > 0) {
             sockets.worked();
@@ -247,7 +239,7 @@ public final class DutyCycle {
         }
     }
 
-    /** A loop with what it needs to run turns. Used on that loop, except {@link #unwatch}. */
+    /** The borrowing state of one loop. Only {@link #unwatch} is called from other threads. */
     private final class Borrower {
         private final Loop loop;
         private final Runnable onTask = this::onTask;
@@ -276,7 +268,9 @@ public final class DutyCycle {
             }
         }
 
-        /** The turn comes after the loop's other work, so that one turn serves all of it. */
+        /**
+         * Queues a turn behind the loop's pending work, so that one turn serves all of that work.
+         */
         void schedule() {
             if (!isScheduled) {
                 isScheduled = true;
@@ -288,7 +282,7 @@ public final class DutyCycle {
             isScheduled = false;
             final long nowNs = clock.nanoTime();
             if (holder(nowNs) == this) {
-                // Only a turn renews the loan: a loop may bring work and be too busy to do it.
+                // Renew the loan only in a turn: a loop may submit work but be too busy to run it.
                 if (hasBroughtWork) {
                     hasBroughtWork = false;
                     sourceNs = nowNs;
@@ -326,8 +320,8 @@ public final class DutyCycle {
         }
 
         /**
-         * The own thread holds the lock while it waits for the sockets, too. It is woken
-         * repeatedly, as it may take the lock again before this thread has joined the queue.
+         * Takes the lock, which the dedicated thread holds even while idle. That thread is woken
+         * repeatedly, as it may relock before this thread has joined the queue.
          */
         private void takeLock() {
             while (!lock.tryLock()) {
@@ -344,7 +338,7 @@ public final class DutyCycle {
             }
         }
 
-        /** Sees to it that the next turn comes in time. */
+        /** Schedules the next turn, on this loop or on the dedicated thread. */
         private void follow(final int work) {
             if (work > 0 && ++turnsInARow < MAX_TURNS) {
                 schedule();

@@ -12,9 +12,8 @@ import io.netty.channel.unix.FileDescriptor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * An event loop of Netty as the borrower of a {@link DutyCycle}. The selector of the media driver
- * is an epoll instance, which is readable when one of its sockets is. The loop watches that one
- * descriptor, so it need not know which sockets come and go.
+ * Lets a Netty event loop borrow a {@link DutyCycle}. The loop watches the epoll descriptor of the
+ * driver's selector, which is readable whenever one of the driver's sockets is.
  */
 public final class EpollLoop implements DutyCycle.Loop {
     private final IoEventLoop loop;
@@ -56,7 +55,7 @@ public final class EpollLoop implements DutyCycle.Loop {
 
     @Override
     public boolean watch(final Runnable task) {
-        // On the loop itself the future is complete at once.
+        // The future completes immediately, because this runs on the loop.
         registration = loop.register(new Handle(selector, task)).getNow();
         if (registration != null) {
             registration.submit(EpollIoOps.EPOLLIN);
@@ -69,7 +68,7 @@ public final class EpollLoop implements DutyCycle.Loop {
         try {
             registration.cancel();
         } catch (final RejectedExecutionException ignored) {
-            // A loop that has ended watches nothing.
+            // The loop has shut down, so there is nothing to cancel.
         }
     }
 

@@ -11,13 +11,9 @@ import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds free ports on loopback, outside the range from which the system gives ports to sockets that
- * asked for none: a fixed port inside it may be taken by anyone between two starts. Each one is
- * tried with UDP and TCP before it is given.
- *
- * <p>A port is free until whoever asked for it uses it. So that nobody else is given it meanwhile,
- * each process takes its ports from a block of its own, and marks the block as taken with a socket
- * at its first port for as long as the process lives.
+ * Finds loopback ports that are free for both UDP and TCP. They lie outside the ephemeral range,
+ * where any socket could take them between two starts. Each process draws from its own block of
+ * ports, which it reserves by binding the block's first port until it exits.
  */
 public final class FreePorts {
     private static final int LOWEST = 20_000;
@@ -35,7 +31,7 @@ public final class FreePorts {
     private int next;
     private int tried;
 
-    /** Goes on in the block of this process. */
+    /** Continues from the next port in this process's block. */
     public FreePorts() {
         this(ephemeralLowest());
     }
@@ -66,7 +62,7 @@ public final class FreePorts {
         return fits(ephemeralLowest) ? Math.min(HIGHEST, ephemeralLowest - 1) : FALLBACK_HIGHEST;
     }
 
-    /** First port of this process's block; of any block if all are taken. */
+    /** Returns the first port of this process's block, or of a random block if all are taken. */
     private static synchronized int block(final int first, final int blocks) {
         final int start = ThreadLocalRandom.current().nextInt(blocks);
         for (int i = 0; mark == null && i < blocks; i++) {
@@ -83,13 +79,13 @@ public final class FreePorts {
         }
     }
 
-    /** Where the next port of this process's block is looked for. */
+    /** Advances and returns the process-wide cursor in the block. */
     private static synchronized int advance(final int ports) {
         nextOfProcess = (nextOfProcess + ports) % (BLOCK - 1);
         return nextOfProcess;
     }
 
-    /** A port that is free now and was not given before by this object. */
+    /** Returns a free port that this object has not returned before. */
     public int next() {
         while (tried < count) {
             final int port = lowest + next;
@@ -104,10 +100,7 @@ public final class FreePorts {
                 "no free port from " + lowest + " to " + (lowest + count - 1));
     }
 
-    /**
-     * The lower of two neighbouring ports that are both free: a worker's payload port and the one
-     * of its answers.
-     */
+    /** Returns the lower of two adjacent free ports, as a worker needs. */
     public int nextPair() {
         int port = next();
         for (int upper = next(); upper != port + 1; upper = next()) {
@@ -116,7 +109,7 @@ public final class FreePorts {
         return port;
     }
 
-    /** Whether nothing on this machine listens at the port, on loopback. */
+    /** Returns whether the loopback port can be bound for both UDP and TCP. */
     public static boolean isFree(final int port) {
         final InetSocketAddress address =
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -131,7 +124,7 @@ public final class FreePorts {
         }
     }
 
-    /** Read in one go: such a file has no second part, and no size to go by. */
+    /** Returns the lowest ephemeral port. The /proc file must be read in a single read call. */
     private static int ephemeralLowest() {
         try (BufferedReader reader = Files.newBufferedReader(EPHEMERAL)) {
             return Integer.parseInt(reader.readLine().strip().split("\\s+")[0]);

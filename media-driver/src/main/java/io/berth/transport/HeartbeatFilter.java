@@ -5,15 +5,12 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells which heartbeats of a stream need not be sent. The driver makes one for each stream at rest
- * ten times a second, and each wakes a process. The first two after data show at once what is
- * missing. Those that repeat them only say that the sender lives, which its receivers doubt after
- * seconds: half of them are left out.
- *
- * <p>Where several streams share an endpoint and take turns, all are sent.
+ * Drops redundant heartbeats. Aeron sends ten a second per idle stream, and each wakes a process.
+ * The first two after data are kept, because they reveal losses. Later ones only prove liveness, so
+ * every second one is dropped. Streams that alternate on one endpoint are not filtered.
  */
 final class HeartbeatFilter {
-    /** Equal heartbeats are at least this far apart, but the first two half as far. */
+    /** The minimum interval between identical heartbeats. It is halved for the first two. */
     static final long APART_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final int LENGTH = DataHeaderFlyweight.HEADER_LENGTH;
@@ -21,15 +18,12 @@ final class HeartbeatFilter {
     private final long[] last = new long[LENGTH / Long.BYTES];
     private long lastNs;
 
-    /**
-     * @param frame that the driver is to send.
-     * @param nowNs of a monotonic clock.
-     */
+    /** Returns whether the frame is a redundant heartbeat. The time must be monotonic. */
     boolean isNeedless(final ByteBuffer frame, final long nowNs) {
         return isHeartbeat(frame) && isRepeated(frame, nowNs);
     }
 
-    /** A header alone, which gives no length. */
+    /** A heartbeat is a bare header with a frame length of 0. */
     private static boolean isHeartbeat(final ByteBuffer frame) {
         return frame.remaining() == LENGTH && frame.getInt(frame.position()) == 0;
     }

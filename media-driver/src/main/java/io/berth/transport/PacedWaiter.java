@@ -6,15 +6,14 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Waits as another does while little comes. As long as work comes thick and fast it pauses for a
- * moment instead, and nobody has to wake it: a wake-up for each message costs more than the
- * message, and what has come in the meantime is done at one go.
+ * Delegates to another waiter under light load. Under heavy load it sleeps briefly instead, which
+ * batches the work and avoids a costly wake-up per message.
  */
 public final class PacedWaiter implements Waiter {
-    /** So many turns with work in close order are more than a heartbeat or a lone call. */
+    /** The number of closely spaced busy turns that counts as heavy load. */
     static final int MANY = 32;
 
-    /** Turns with work that are no further apart are in close order. */
+    /** The longest gap between busy turns that counts as closely spaced. */
     static final long APART_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(20);

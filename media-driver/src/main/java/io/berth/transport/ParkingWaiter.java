@@ -3,7 +3,7 @@ package io.berth.transport;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits without a socket. */
+/** A waiter that parks its thread, for threads without sockets. */
 public final class ParkingWaiter implements Waiter {
     private final AtomicBoolean woken = new AtomicBoolean();
     private volatile Thread waiting;
@@ -15,14 +15,14 @@ public final class ParkingWaiter implements Waiter {
             LockSupport.parkNanos(this, longestNs);
         }
         waiting = null;
-        // With what was done before the call that set it.
+        // The atomic read makes the waker's earlier writes visible.
         woken.getAndSet(false);
     }
 
     @Override
     public void wake() {
         if (!woken.getAndSet(true)) {
-            // Null where it does not wait: its next wait is over at once.
+            // If no thread waits, unpark(null) does nothing and the next await returns immediately.
             LockSupport.unpark(waiting);
         }
     }

@@ -5,15 +5,11 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.OffsetEpochNanoClock;
 
 /**
- * The time since 1970 as this process counts it: taken from the machine's clock once, when it is
- * first asked for, then counted by the monotonic one. Whoever sets the machine's clock sets this
- * one not.
- *
- * <p>Drivers, their clients, archive and consensus module tell each other by such times that they
- * live. All of a process have to have this one clock: what steps makes the living look dead.
+ * The time since 1970, read from the system clock once and then advanced monotonically. All Aeron
+ * components of a process must use this clock for their heartbeats, because a jump of the system
+ * clock would make them declare each other dead.
  */
 public final class ProcessClock implements EpochClock {
-    /** The one of this process. */
     public static final ProcessClock INSTANCE = new ProcessClock();
 
     private static final int MAX_SAMPLES = 100;
@@ -27,9 +23,8 @@ public final class ProcessClock implements EpochClock {
     private ProcessClock() {}
 
     /**
-     * The clock of a driver that may run in another process, which took its time before or after
-     * the machine's clock was set. Where the two differ by less than a driver's word is old, it is
-     * this process's own.
+     * Returns a clock that matches the driver in this directory, which may belong to another
+     * process. An offset within the normal age of a heartbeat is ignored.
      */
     static EpochClock ofDriver(final Path directory) {
         final long aheadMs =
@@ -45,7 +40,7 @@ public final class ProcessClock implements EpochClock {
         return clock.nanoTime() / NS_PER_MS;
     }
 
-    /** The same in nanoseconds. */
+    /** Returns the nanoseconds since 1970. */
     public long timeNs() {
         return clock.nanoTime();
     }

@@ -14,9 +14,9 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes short messages straight to the socket of a Netty channel. The channel's own way takes a
- * pooled buffer, a queue entry and a promise for each message, which together cost about as much as
- * the system call. Whatever the socket does not take at once goes the channel's way.
+ * Writes short messages directly to a Netty channel's socket. That avoids a pooled buffer, a queue
+ * entry and a promise, which together cost about as much as the system call. Bytes that the socket
+ * does not accept immediately go through the channel.
  */
 public final class ShortWrites {
     static final int MAX_BYTES = 16 << 10;
@@ -32,10 +32,10 @@ public final class ShortWrites {
     private ShortWrites() {}
 
     /**
-     * Writes the parts behind all that was written to the channel before. Called on its event loop.
+     * Writes the parts after all earlier writes. Must be called on the channel's event loop.
      *
      * @param out the channel, or a place in its pipeline from which bytes pass unchanged.
-     * @param parts must not change until the future is complete; the list may.
+     * @param parts arrays that must not change until the future completes; the list may.
      */
     public static ChannelFuture writeAndFlush(
             final Channel channel, final ChannelOutboundInvoker out, final List<byte[]> parts) {

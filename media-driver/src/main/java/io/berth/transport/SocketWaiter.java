@@ -18,20 +18,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Waits for all sockets of a media driver at once, on the thread that runs the whole driver. The
- * driver's endpoints add and remove them ({@link DriverSetup#of}).
- *
- * <p>A socket with a datagram that nobody takes would end each wait at once. After some waits that
- * ended so for nothing such sockets are not waited for, for a moment.
+ * Blocks a single-threaded media driver until one of its sockets is readable. The driver's
+ * endpoints register the sockets. A socket whose datagrams nobody reads would cause a busy loop, so
+ * it is muted briefly after repeated wake-ups without work.
  */
 public final class SocketWaiter implements Waiter, AutoCloseable {
-    /** So many waits in a row may end for a datagram without any work found after it. */
+    /** The number of consecutive wake-ups without work after which a socket is muted. */
     static final int MAX_FRUITLESS = 16;
 
-    /** So long a socket is left out. */
+    /** How long a muted socket is excluded from the selector. */
     static final long MUTED_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The longest wait that no datagram ends. */
+    /** The longest wait if an arriving datagram cannot interrupt it. */
     private static final long BLIND_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private static final long OFTEN_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -64,10 +62,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         return open(DriverSetup.readsOnlyReadableSockets());
     }
 
-    /**
-     * @param tellsReadable whether the driver asks about each socket, and makes no selection
-     *     itself.
-     */
+    /** If {@code tellsReadable}, the driver uses {@link #mayBeReadable} instead of selecting. */
     static SocketWaiter open(final boolean tellsReadable) {
         try {
             return new SocketWaiter(Selector.open(), tellsReadable);
@@ -76,12 +71,12 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         }
     }
 
-    /** Before the driver is made. */
+    /** Sets the listener. Must be called before the driver is created. */
     public void listener(final ArrivalListener arrivals) {
         listener = arrivals;
     }
 
-    /** Before the driver is made. @param rules gives that of a sender; null: nothing waits. */
+    /** Sets the rule for each send channel (null for no corking), before the driver is created. */
     public void corkRules(final Function<UdpChannel, CorkRule> rules) {
         corkRules = rules;
     }
@@ -90,14 +85,14 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         return corkRules.apply(channel);
     }
 
-    /** It keeps something, which is to leave in time. On the driver's thread. */
+    /** Tracks a cork that holds data, to flush it on time. Called on the driver's thread. */
     void watch(final Cork cork) {
         if (!corked.contains(cork)) {
             corked.add(cork);
         }
     }
 
-    /** Sends what is due. @return how long the thread may wait for the rest, at most this. */
+    /** Flushes the corks that are due. Returns the time until the next, at most {@code mostNs}. */
     private long pollCorks(final long mostNs) {
         long waitNs = mostNs;
         for (int i = corked.size() - 1; i >= 0; i--) {
@@ -107,31 +102,30 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
                 corked.remove(i);
             }
         }
-        // No datagram would end a shorter wait.
+        // A wait under 1 ms would park, and datagrams could not interrupt it.
         return Math.min(mostNs, Math.max(waitNs, OFTEN_NS));
     }
 
-    /** Null: nobody wants to hear. */
+    /** Returns the listener, or null if none is set. */
     ArrivalListener listener() {
         return listener;
     }
 
-    /** A channel that does not block. On the driver's thread. */
+    /** Registers a non-blocking channel. Called on the driver's thread. */
     WatchedSocket add(final DatagramChannel channel) {
         final WatchedSocket socket = new WatchedSocket();
         try {
             channel.register(selector, SelectionKey.OP_READ, socket);
             hasNewSocket = true;
         } catch (final ClosedChannelException ignored) {
-            // It has nothing to wait for.
+            // A closed channel needs no watching.
         }
         return socket;
     }
 
     /**
-     * Returns whether a read of the socket is worth its system call. The driver asks about each
-     * socket once in a cycle. So a second question about a socket begins a new cycle, for which one
-     * selection looks at all sockets.
+     * Returns whether the socket is worth reading. The driver asks once per socket and duty cycle,
+     * so a repeated query signals a new cycle and triggers one select for all sockets.
      */
     boolean mayBeReadable(final WatchedSocket socket) {
         if (!tellsReadable || socket.isReadable || socket.isMuted) {
@@ -157,7 +151,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         return (WatchedSocket) key.attachment();
     }
 
-    /** Returns the descriptor of its epoll instance, or -1 if it has none or the JDK hides it. */
+    /** Returns the selector's epoll descriptor, or -1 if there is none or the JDK hides it. */
     int descriptor() {
         try {
             final Field descriptor = selector.getClass().getDeclaredField("epfd");
@@ -168,11 +162,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         }
     }
 
-    /**
-     * Takes the place of {@link #await} for a thread that watches the {@link #descriptor}.
-     *
-     * @param isReadable whether the descriptor is readable.
-     */
+    /** Replaces {@link #await} for a thread that watches the {@link #descriptor} itself. */
     void beginTurn(final boolean isReadable) {
         if (isReadable || !muted.isEmpty()) {
             unmuteIfDue();
@@ -180,7 +170,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
             selectNow(onReady);
             fruitlessWaits = fruitless ? fruitlessWaits + 1 : 0;
         } else {
-            selections++; // The descriptor will tell of what has arrived since.
+            selections++; // no select needed: new datagrams make the descriptor readable
         }
     }
 
@@ -192,7 +182,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     long endTurn(final long mostNs) {
         if (hasNewSocket) {
             hasNewSocket = false;
-            selectNow(markReadable); // Only a selection tells the kernel of it.
+            selectNow(markReadable); // the JDK adds a socket to epoll only in a select
         }
         return untilDueNs(mostNs);
     }
@@ -204,7 +194,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         return Math.min(longestNs, blind ? BLIND_NS : often ? OFTEN_NS : longestNs);
     }
 
-    /** Before the channel is closed. On the driver's thread. */
+    /** Deregisters a channel before it is closed. Called on the driver's thread. */
     void remove(final DatagramChannel channel) {
         final SelectionKey key = channel.keyFor(selector);
         if (key != null) {
@@ -213,31 +203,25 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         }
     }
 
-    /** A closed socket keeps its port for as long as a selector knows it. */
+    /** Deregisters closed sockets, which keep their ports until the selector has dropped them. */
     void release() {
         if (selector.isOpen()) {
             try {
-                selector.wakeup(); // Only one thread at a time can ask it.
+                selector.wakeup(); // only one thread can select at a time
                 selector.selectNow(key -> {});
             } catch (final IOException ignored) {
-                // The next wait does it.
+                // The next select deregisters the socket.
             }
         }
     }
 
-    /**
-     * The driver has something to do at a time of its own: for a while waits are short. On the
-     * driver's thread.
-     */
+    /** Limits waits to 1 ms for a while, for the driver's timers. Driver's thread only. */
     void lookOftenFor(final long durationNs) {
         often = true;
         oftenUntilNs = System.nanoTime() + durationNs;
     }
 
-    /**
-     * From now on waits are short: not all that is to be noticed wakes this, as sockets that were
-     * not added, or the end of the thread. Any thread.
-     */
+    /** Permanently limits waits to 0.1 ms, for events that cannot wake this. Thread-safe. */
     public void blind() {
         blind = true;
         wake();
@@ -268,14 +252,14 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
             }
         } finally {
             waiting = false;
-            // With what was done before the call that set it.
+            // The atomic read makes the waker's earlier writes visible.
             woken.getAndSet(false);
         }
         fruitlessWaits = fruitless ? fruitlessWaits + 1 : 0;
     }
 
     private void select(final long longestNs) {
-        // A selector counts in milliseconds, and takes 0 for ever.
+        // A selector's timeout is in milliseconds, and 0 means forever.
         final long longestMs = TimeUnit.NANOSECONDS.toMillis(longestNs);
         if (longestMs == 0) {
             LockSupport.parkNanos(this, Math.min(longestNs, BLIND_NS));
@@ -299,7 +283,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
                 socketOf(key).isMuted = true;
                 mutedSinceNs = System.nanoTime();
             } catch (final CancelledKeyException ignored) {
-                // It is gone already.
+                // The socket has been closed.
             }
         }
     }
@@ -314,7 +298,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
             try {
                 key.interestOps(SelectionKey.OP_READ);
             } catch (final CancelledKeyException ignored) {
-                // It was closed meanwhile.
+                // The socket was closed while muted.
             }
         }
     }
@@ -325,7 +309,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         try {
             selector.close();
         } catch (final IOException ignored) {
-            // It is of no use any more in any case.
+            // The selector is no longer needed.
         }
     }
 }

@@ -4,11 +4,11 @@ import io.aeron.driver.media.UdpChannel;
 import java.net.InetAddress;
 import java.util.function.Predicate;
 
-/** Says from whom a media driver takes datagrams. */
+/** Decides from which source addresses a media driver accepts datagrams. */
 public interface SourceFilter {
-    /** Takes them from anybody. */
+    /** Accepts every source. */
     SourceFilter NONE = channel -> source -> true;
 
-    /** The test for one channel; it runs on the receiver's thread for each datagram. */
+    /** Returns a channel's filter, which runs on the receiver's thread for each datagram. */
     Predicate<InetAddress> of(UdpChannel channel);
 }

@@ -1,16 +1,13 @@
 package io.berth.transport;
 
-/** Where one thread waits for something to do, and others wake it. */
+/** Lets one thread block until another thread wakes it. */
 public interface Waiter {
-    /**
-     * Returns when {@link #wake} was called since the last wait, or the time is over; or sooner. On
-     * the thread that waits.
-     */
+    /** Blocks until {@link #wake} or the timeout. May return early. */
     void await(long longestNs);
 
-    /** Ends the wait, or the next one. From any thread; costs little where nobody waits. */
+    /** Interrupts the current or next wait. Thread-safe, and cheap if no thread is waiting. */
     void wake();
 
-    /** The thread that waits has found work since the last wait. */
+    /** Reports that the waiting thread has found work since its last wait. */
     default void worked() {}
 }

@@ -5,18 +5,14 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Has a thread wait when it finds nothing to do, and wake the one that it works with when it has
- * done something.
- *
- * <p>Before it waits it looks again half as often as it has found something since the last wait,
- * within a limit: where much comes more will, while a lone heartbeat and its answer are not worth
- * it.
+ * Blocks a thread that finds no work, and wakes its partner thread after work is done. Before it
+ * blocks, it polls for half as many turns as recently found work, since bursts tend to continue.
  */
 public final class WaitingIdleStrategy implements IdleStrategy {
-    /** The longest wait in the middle of a turn. */
+    /** The longest wait within a turn. */
     public static final long SHORT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Turns with work that count: half as many follow without any before it waits. */
+    /** The cap on counted busy turns, which limits the polling before a wait. */
     private static final int MAX_TURNS = 8;
 
     private static final int SPINS = 2;
@@ -28,8 +24,8 @@ public final class WaitingIdleStrategy implements IdleStrategy {
     private int idleTurns;
 
     /**
-     * @param longestNs of the next wait between two turns.
-     * @param partner wakes who may have something to do now.
+     * @param longestNs supplies the timeout of each wait between turns.
+     * @param partner wakes the thread that may now have work.
      */
     public WaitingIdleStrategy(
             final Waiter waiter, final LongSupplier longestNs, final Runnable partner) {
@@ -38,7 +34,7 @@ public final class WaitingIdleStrategy implements IdleStrategy {
         this.partner = partner;
     }
 
-    /** Between two turns. */
+    /** Idles between two turns. */
     @Override
     public void idle(final int workCount) {
         if (workCount > 0) {
@@ -51,7 +47,7 @@ public final class WaitingIdleStrategy implements IdleStrategy {
         }
     }
 
-    /** In the middle of a turn: what is waited for may be the answer to what it did so far. */
+    /** Idles within a turn. It wakes the partner first, whose response may be awaited. */
     @Override
     public void idle() {
         partner.run();

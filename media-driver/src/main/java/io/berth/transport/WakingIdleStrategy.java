@@ -4,19 +4,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-/**
- * For a thread that has asked a media driver for something and needs the answer at once: wakes the
- * driver's thread, and looks again and again.
- */
+/** An idle strategy for a thread that awaits a media driver: it wakes the driver and polls. */
 public final class WakingIdleStrategy implements IdleStrategy {
     private final IdleStrategy polling =
             new BackoffIdleStrategy(
                     1, 5, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MICROSECONDS.toNanos(100));
     private final Waiter driver;
 
-    /**
-     * @param driver with which the driver's thread waits.
-     */
     public WakingIdleStrategy(final Waiter driver) {
         this.driver = driver;
     }

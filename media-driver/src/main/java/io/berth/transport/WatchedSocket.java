@@ -1,13 +1,13 @@
 package io.berth.transport;
 
-/** What a {@link SocketWaiter} knows of one socket. Used on the driver's thread. */
+/** A {@link SocketWaiter}'s state for one socket. Used on the driver's thread. */
 final class WatchedSocket {
-    /** A selection has found a datagram, and no read has come back empty since. */
+    /** Whether a select found a datagram and no read has come back empty since. */
     boolean isReadable;
 
-    /** The selector does not watch it at present, so only a read can tell. */
+    /** Whether the selector currently ignores the socket, so that only a read finds data. */
     boolean isMuted;
 
-    /** The number of the selection after which the driver last asked about it. */
+    /** The waiter's select count when the driver last asked about this socket. */
     long askedAfter;
 }

@@ -1,2 +1,2 @@
-/** What all media drivers of Berth have in common: of nodes, workers and clients. */
+/** The media driver code shared by nodes, workers and clients. */
 package io.berth.transport;
