@@ -2,35 +2,29 @@ package io.berth.worker.function;
 
 import java.io.OutputStream;
 
-/** What a handler may know of the invocation that it handles. */
+/** Information about the current invocation. */
 public interface InvocationContext {
     /**
-     * @return id of the invocation, unique in the cell. Below 0 are those that ran under a booking
-     *     without a word to the balancer, which does not know them.
+     * Returns the invocation's ID, which is unique in the cluster. The ID is negative if the call
+     * went straight to the worker under a booking, so that the balancer does not know the call.
      */
     long invocationId();
 
-    /**
-     * @return name of the function.
-     */
+    /** Returns the function's name. */
     String functionName();
 
-    /**
-     * @return version of the function, from 1.
-     */
+    /** Returns the function's version, starting at 1. */
     int functionVersion();
 
-    /**
-     * @return nanoseconds until the time limit; 0 when it has passed.
-     */
+    /** Returns the nanoseconds left until the timeout, or 0 if it has passed. */
     long remainingTimeNs();
 
     /**
-     * Streams the result: each write goes to the caller at once, and waits while the caller is
-     * behind. What the handler returns is the last part; what it throws is an error after the
-     * parts. The stream need not be closed.
+     * Returns a stream for the result. Each write is sent immediately, and blocks while the caller
+     * lags behind. The handler's return value is the last part; an exception is reported as an
+     * error after the parts already sent. The stream need not be closed.
      *
-     * @throws UnsupportedOperationException in a context that is not a worker's, as that of a test.
+     * @throws UnsupportedOperationException outside a worker, for example in a test.
      */
     default OutputStream resultStream() {
         throw new UnsupportedOperationException("this context has no stream");

@@ -1,2 +1,2 @@
-/** What a function is written against: the only classes of the worker that a function sees. */
+/** The API for Java functions. These are the only worker classes that a function can see. */
 package io.berth.worker.function;
