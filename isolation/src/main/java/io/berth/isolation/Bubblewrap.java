@@ -8,9 +8,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Namespaces by bubblewrap 0.8 or newer. */
+/** Confines a sandbox in namespaces, using bubblewrap 0.8 or newer. */
 final class Bubblewrap implements Confinement {
-    /** In the user namespace of a guest of an ordinary user; as in Lambda. */
+    /** The user ID inside the sandbox if the worker is not root. Lambda uses the same ID. */
     private static final long USER = 1_051;
 
     private final String bwrap = Programs.require("bwrap", "bubblewrap");
@@ -23,7 +23,7 @@ final class Bubblewrap implements Confinement {
         filter = workspace.resolve("seccomp");
     }
 
-    /** Writes it for the first guest, and again if it was deleted or the disk was full. */
+    /** Returns the seccomp filter's file, after writing it if it is missing or incomplete. */
     private synchronized Path filter() throws IOException {
         if (filter.toFile().length() != program.length) {
             Files.write(filter, program);
@@ -40,7 +40,7 @@ final class Bubblewrap implements Confinement {
     public String startScript(final GuestSpec spec, final long serial, final Path directory)
             throws IOException {
         final long user = GuestUser.WORKER_IS_ROOT ? GuestUser.onHost(serial) : USER;
-        // Root mounts first and steps down then: the guest's user may not reach the sources.
+        // Root mounts before it switches user, as the guest's user may lack access to the sources.
         final String becomeUser =
                 GuestUser.WORKER_IS_ROOT
                         ? "--cap-add CAP_SETUID --cap-add CAP_SETGID setpriv --reuid %1$s --regid %1$s --clear-groups --inh-caps=-all"
@@ -66,7 +66,7 @@ final class Bubblewrap implements Confinement {
         final Set<Path> made = new HashSet<>(Set.of(Path.of("/")));
         for (final GuestFiles.Entry entry : entries) {
             final String target = entry.target().toString();
-            // Those that a mount makes by itself are closed to other users.
+            // Parent directories that a mount creates implicitly are unreadable to other users.
             if (made.add(entry.target().getParent())) {
                 options.addAll(List.of("--dir", entry.target().getParent().toString()));
             }

@@ -6,30 +6,30 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A cgroup of either version: the worker's, that of all its guests, or that of one. */
+/** A v1 or v2 cgroup that holds the worker, all its guests, or a single guest. */
 abstract class Cgroup implements Limits {
     static final String PROCESSES = "cgroup.procs";
 
-    /** Null unless this is a guest's cgroup and the host nests those. */
+    /** The tenant and function cgroups, or null unless this is a guest's cgroup nested in them. */
     FairGroups groups;
 
-    /** The guest's place in {@link #groups}; null until it has one. */
+    /** The guest's place in {@link #groups}, or null until one is assigned. */
     FairGroups.Seat seat;
 
-    /** One in each hierarchy. */
+    /** Returns this cgroup's directory in each hierarchy. */
     abstract List<Path> directories();
 
     abstract int version();
 
     abstract boolean sharesProcessor();
 
-    /** Makes the child for all guests, which weighs less than the worker. */
+    /** Creates the child cgroup for all guests, with a lower CPU weight than the worker. */
     abstract Limits.Factory createForGuests(String name, long maxTasks) throws IOException;
 
     /**
-     * Makes it. Nothing stays if that fails.
+     * Creates the cgroup's directories, and removes them again on failure.
      *
-     * @param ofTasks null if the directory that counts its tasks is created later.
+     * @param ofTasks the directory of the pids controller, or null if it is created later.
      */
     final void create(final Path ofTasks, final long maxTasks) throws IOException {
         try {
@@ -45,7 +45,7 @@ abstract class Cgroup implements Limits {
         }
     }
 
-    /** Removes one that holds no process. */
+    /** Removes this cgroup, which must contain no process. */
     final void abandon() {
         directories().forEach(directory -> directory.toFile().delete());
         leaveGroups();

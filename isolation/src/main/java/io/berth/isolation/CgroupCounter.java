@@ -12,7 +12,7 @@ final class CgroupCounter implements CpuCounter {
     private long takenNs;
 
     /**
-     * @param usageNs gives 0 if the file cannot be read.
+     * @param usageNs returns 0 if the cgroup's usage file cannot be read.
      */
     CgroupCounter(final LongSupplier usageNs, final Path threadIds, final Path proc) {
         this.usageNs = usageNs;

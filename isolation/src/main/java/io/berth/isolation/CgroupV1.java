@@ -11,24 +11,24 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A cgroup of version 1: a directory for each controller. Only the hierarchy with the controller
- * cpu nests guests by tenant and function.
+ * A v1 cgroup, which has a directory for each controller. Guests are nested by tenant and function
+ * only in the hierarchy of the cpu controller.
  */
 final class CgroupV1 extends Cgroup {
     static final List<String> CONTROLLERS = List.of("memory", "pids", "cpu", "cpuacct", "freezer");
 
-    /** A group's weight is spread over the processors: on each, half that of a worker's thread. */
+    /** Gives all guests together half the weight of one worker thread on each CPU. */
     static final int SHARES_OF_GUESTS = 512 * Runtime.getRuntime().availableProcessors();
 
     private final Map<String, Path> byController;
 
-    /** The controllers that are mounted with cpu, for a guest that {@link #assign} completes. */
+    /** The controllers in the cpu hierarchy, whose directory {@link #assign} creates later. */
     private final List<String> nested = new ArrayList<>();
 
     private String name;
 
     /**
-     * @param byController has memory and pids at least.
+     * @param byController must contain at least the memory and pids controllers.
      */
     CgroupV1(final Map<String, Path> byController) {
         this.byController = byController;
@@ -60,7 +60,7 @@ final class CgroupV1 extends Cgroup {
         return guest -> guests.unassigned(guest, fair);
     }
 
-    /** A guest whose directory in the hierarchy of cpu is created when its function is known. */
+    /** Creates a guest's cgroup, except in the cpu hierarchy, where its function must be known. */
     private CgroupV1 unassigned(final String name, final FairGroups fair) throws IOException {
         final CgroupV1 guest = new CgroupV1(new TreeMap<>());
         guest.groups = fair;
@@ -112,7 +112,7 @@ final class CgroupV1 extends Cgroup {
         return directories().stream().map(CgroupV1::join).collect(Collectors.joining());
     }
 
-    /** A thread that moves itself spares the kernel a lock that takes milliseconds. */
+    /** Returns a command by which the shell moves itself, which avoids a slow kernel lock. */
     private static String join(final Path directory) {
         return "echo 0 >" + Programs.quote(directory.resolve("tasks")) + "\n";
     }
@@ -135,7 +135,7 @@ final class CgroupV1 extends Cgroup {
         KernelFiles.write(file("memory.limit_in_bytes"), bytes);
         KernelFiles.writeIfThere(file("memory.memsw.limit_in_bytes"), bytes);
         KernelFiles.write(file("memory.swappiness"), 0);
-        // Inherited: where the killer is off, a guest would hang at its limit.
+        // Enable the OOM killer. If it were inherited as off, a guest would hang at its limit.
         KernelFiles.write(file("memory.oom_control"), 0);
         if (sharesProcessor()) {
             weigh(byController.get("cpu"), bytes);

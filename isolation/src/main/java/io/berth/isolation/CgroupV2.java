@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A cgroup of version 2. Moving a process between two of them can take milliseconds. So a spare
- * guest waits in groups that become those of its function, if that has no other guest.
+ * A v2 cgroup. Moving a process between cgroups can take milliseconds, so a spare guest waits in
+ * new groups that are later assigned to its function, unless that function already has a guest.
  */
 final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
-    /** Where the worker moves: a cgroup that gives controllers to children may hold no process. */
+    /** The child to which the worker moves, since a v2 parent cgroup may hold no process. */
     static final String LEAF = "berth-main";
 
-    /** Against the default of 100 that the guests have together. */
+    /** The worker's CPU weight. All guests together have the default weight of 100. */
     private static final int WEIGHT_OF_WORKER = 1_000;
 
     private static final int MAX_WEIGHT = 10_000;
@@ -48,7 +48,7 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
 
     @Override
     Limits.Factory createForGuests(final String name, final long maxTasks) throws IOException {
-        // Only the host's root has no type. It may hold processes.
+        // Only the host's root cgroup lacks this file, and only it may keep its processes.
         if (Files.exists(directory.resolve("cgroup.type"))) {
             vacate();
         } else {
@@ -124,7 +124,7 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
         }
     }
 
-    /** The kernel counts CPU time even without the controller cpu. */
+    /** The kernel counts CPU time even without the cpu controller. */
     @Override
     public Optional<CpuCounter> cpuCounter(final Path proc) {
         final Path stat = directory.resolve("cpu.stat");
@@ -154,7 +154,7 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
                 > 0;
     }
 
-    /** Kernels before 5.19 keep no peak. */
+    /** Falls back to the current usage on kernels before 5.19, which record no peak. */
     @Override
     public long peakMemoryBytes() {
         final long peak = KernelFiles.number(directory.resolve("memory.peak"));

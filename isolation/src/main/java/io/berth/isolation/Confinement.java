@@ -3,17 +3,17 @@ package io.berth.isolation;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** What a guest is put into on the worker's own kernel. */
+/** A way to isolate a guest that shares the worker's kernel. */
 interface Confinement {
-    /** Whether a guest has files and processes of its own. */
+    /** Returns whether a guest has a private file system and process tree. */
     boolean hasNamespaces();
 
     /**
-     * Commands for a shell. They run {@code sh -s} in the sandbox with the same input and output,
-     * name it in the directory's {@link PidFile}, and end with its status. When it ends, so does
-     * all that it has started.
+     * Returns shell commands that run {@code sh -s} in the sandbox with inherited input and output,
+     * write its process ID to the directory's {@link PidFile}, and exit with its status. When that
+     * shell exits, all processes that it started are killed.
      *
-     * @param directory of this guest alone; it is removed afterwards.
+     * @param directory private to this guest, and removed afterwards.
      */
     String startScript(GuestSpec spec, long serial, Path directory) throws IOException;
 }

@@ -19,13 +19,13 @@ import java.util.Set;
  * it understates the wait of a thread that moves between them.
  */
 public final class CpuAccount {
-    /** If the busy threads explain this part of the CPU time, the other threads are not read. */
+    /** If busy threads account for this fraction of the CPU time, other threads are not read. */
     private static final double EXPLAINED = 0.9;
 
-    /** A thread that used this part of the CPU time counts as busy in the next reading. */
+    /** A thread that used this fraction of the CPU time counts as busy in the next reading. */
     private static final double BUSY = 0.02;
 
-    /** The weight of earlier readings in the proportion of wait to CPU time. */
+    /** The weight of earlier readings in the moving ratio of wait time to CPU time. */
     private static final double MEMORY = 0.75;
 
     private final CpuCounter counter;
@@ -66,7 +66,7 @@ public final class CpuAccount {
         final CpuTime ofOthers = growth(others, cpuNs);
         final long restNs = cpuNs - ofBusy.cpuNs();
         if (ofOthers.cpuNs() >= restNs) {
-            // These were not read every time, so some of their growth belongs to earlier readings.
+            // The other threads were not read every time, so count only their recent share.
             return ofBusy.waitNs()
                     + (long) ((double) ofOthers.waitNs() * restNs / ofOthers.cpuNs());
         }
@@ -81,7 +81,7 @@ public final class CpuAccount {
             final CpuTime now = ProcFiles.schedstat(thread);
             final CpuTime grown = now.minus(lastOfThread.getOrDefault(thread, CpuTime.ZERO));
             lastOfThread.put(thread, now);
-            // The times fall if the thread has exited, or another one has got its id.
+            // The times decrease if the thread has exited or its ID was reused.
             if (grown.cpuNs() >= 0 && grown.waitNs() >= 0) {
                 sum = sum.plus(grown);
                 if (grown.cpuNs() > cpuNs * BUSY) {

@@ -3,11 +3,11 @@ package io.berth.isolation;
 import java.nio.file.Path;
 import java.util.Collection;
 
-/** Counts the CPU time of a set of threads that changes. For one thread at a time. */
+/** Counts the CPU time of a changing set of threads. Not thread safe. */
 public interface CpuCounter {
-    /** The CPU time used since the previous call. It is never negative. */
+    /** Returns the CPU time used since the previous call, which is never negative. */
     long takeNs();
 
-    /** The directories in /proc of those threads that are alive and known. */
+    /** Returns the /proc directories of the known live threads. */
     Collection<Path> threads();
 }

@@ -20,10 +20,10 @@ final class CpuLedger {
     }
 
     /**
-     * Without a cgroup, what a guest used after its last reading is left only in the time of the
-     * children that this process has reaped.
+     * Adds the CPU time that a guest without a cgroup used after its last reading. That time
+     * appears only in this process's total for reaped children.
      *
-     * @param addedNs what has been added for this guest already.
+     * @param addedNs the time already added for this guest.
      */
     synchronized void addReapedGuest(final long addedNs) {
         final long beforeNs = reapedNs;

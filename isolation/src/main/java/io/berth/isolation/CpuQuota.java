@@ -9,13 +9,13 @@ public final class CpuQuota {
     private HostCgroups.Place place;
 
     /**
-     * @param proc where the proc file system is.
+     * @param proc the mount point of the proc file system.
      */
     public CpuQuota(final Path proc) {
         host = new HostCgroups(proc, HostCgroups.REAL.systemctl());
     }
 
-    /** The smallest quota of the cgroup and its ancestors, in cores; infinite if there is none. */
+    /** Returns the smallest quota of the cgroup and its ancestors in cores, or infinity. */
     public double cores() {
         final String now = KernelFiles.read(host.proc().resolve("self/cgroup"));
         if (!now.equals(membership)) {

@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Addresses and ports that functions may or may not reach.
+ * A range of addresses and ports in a network rule for functions.
  *
- * @param prefix how many bits of the address count.
+ * @param prefix the CIDR prefix length.
  */
 public record Destination(InetAddress address, int prefix, int firstPort, int lastPort) {
     static final String FORM =
@@ -23,10 +23,7 @@ public record Destination(InetAddress address, int prefix, int firstPort, int la
         return new Destination(address, bits(address), firstPort, Math.min(lastPort, LAST_PORT));
     }
 
-    /**
-     * Reads {@code ADDRESS[/PREFIX][:PORT[-PORT]]}; empty if it is something else. Asks no name
-     * server.
-     */
+    /** Parses {@code ADDRESS[/PREFIX][:PORT[-PORT]]} without DNS. Returns empty if malformed. */
     public static Optional<Destination> parse(final String text) {
         final Matcher parts = TEXT.matcher(text.replaceFirst("(?i)^localhost\\b", "127.0.0.1"));
         final InetAddress address =

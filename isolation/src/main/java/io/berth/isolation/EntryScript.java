@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What the first shell in a sandbox reads from its input. So a function's environment is in no
- * command line and no file, and acts on no program outside. The shell stays, to reap orphans.
+ * The script that a sandbox's first shell reads from standard input. This keeps the function's
+ * environment out of command lines, files and programs outside the sandbox. The shell keeps running
+ * to reap orphans.
  */
 final class EntryScript {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
-    /** The limit of processes is -u in bash and -p in dash. */
+    /** Sets the process limit, whose option is -u in bash and -p in dash. */
     private static final String TASKS =
             "ulimit -u %1$s || ulimit -p %1$s".formatted(Limits.MAX_TASKS);
 
@@ -36,7 +37,7 @@ final class EntryScript {
     private EntryScript() {}
 
     /**
-     * @param limitTasks by the limit of its user, which must then be the guest's alone.
+     * @param limitTasks whether to set the per-user process limit, which needs a dedicated user.
      */
     static String of(
             final List<String> command,

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The cgroups between that of all guests and that of one guest: one for each tenant, and below it
- * one for each function. Tenants have equal weights. A function's weight follows the memory of its
+ * The intermediate cgroups that share the CPU fairly: one per tenant, and below it one per
+ * function. Tenants have equal weights. A function's weight is proportional to the memory of its
  * largest guest. A group exists while it has a guest. Thread safe.
  *
- * <p>Directories are numbered, and no number is used twice. So no user's text is in a path, and a
- * group that is being removed is never one that a start needs.
+ * <p>Directories are numbered, and numbers are never reused. So no path contains user input, and a
+ * starting guest never needs a group that is being removed.
  */
 final class FairGroups {
     private final Kernel kernel;
@@ -22,7 +22,7 @@ final class FairGroups {
     private Group lastTenant;
     private long lastNumber;
 
-    /** What differs between the versions of cgroups. */
+    /** The operations that differ between cgroups v1 and v2. */
     interface Kernel {
         /** Lets a new group have children. */
         default void prepare(final Path group) throws IOException {}
@@ -62,7 +62,7 @@ final class FairGroups {
             function.parent.seats.add(this);
         }
 
-        /** The guest's own cgroup belongs in this directory. */
+        /** Returns the directory in which to create the guest's cgroup. */
         Path directory() {
             return function.directory;
         }
@@ -87,12 +87,12 @@ final class FairGroups {
         return seat;
     }
 
-    /** A seat for a guest that is not known yet: in a new function of the most recent tenant. */
+    /** Reserves a seat for a spare guest, in a new function group of the most recent tenant. */
     synchronized Seat reserve() throws IOException {
         return seat(lastTenant == null || lastTenant.seats.isEmpty() ? null : lastTenant, null);
     }
 
-    /** Turns a reserved seat into this guest's, unless the guest belongs in other groups. */
+    /** Assigns a reserved seat to the guest. Returns false if the guest belongs in other groups. */
     synchronized boolean claim(final Seat seat, final GuestSpec spec) throws IOException {
         final Group reserved = seat.function.parent;
         final Group tenant = root.children.get(spec.tenant());
@@ -106,7 +106,7 @@ final class FairGroups {
         return fits;
     }
 
-    /** Call it after the guest's own cgroup has been removed. A second call does nothing. */
+    /** Frees the seat after the guest's cgroup has been removed. Idempotent. */
     synchronized void leave(final Seat seat) {
         if (seat.function.seats.remove(seat)) {
             seat.function.parent.seats.remove(seat);
@@ -120,7 +120,7 @@ final class FairGroups {
         }
     }
 
-    /** Creates the groups that are null. */
+    /** Creates a seat, and first the tenant or function group if that argument is null. */
     private Seat seat(final Group givenTenant, final Group function) throws IOException {
         final Group tenant = givenTenant == null ? create(root, "tenant-") : givenTenant;
         try {
@@ -160,7 +160,7 @@ final class FairGroups {
         }
     }
 
-    /** If the kernel refuses, the sweeper removes the directory when the worker exits. */
+    /** Removes an empty group. If that fails, the sweeper removes it when the worker exits. */
     private static void removeIfEmpty(final Group group) {
         if (group.seats.isEmpty()) {
             group.parent.children.remove(group.name);

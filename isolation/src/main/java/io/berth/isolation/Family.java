@@ -5,27 +5,27 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The addresses of a worker's private network. None of them shows on the host. */
+/** The IPv4 and IPv6 addresses of the sandboxes' private network, invisible to the host. */
 enum Family {
     IPV4("ip", "169.254.100.1", "169.254.100.2", "169.254.100.100"),
-    /** slirp4netns has no other prefix. */
+    /** slirp4netns supports only this IPv6 prefix. */
     IPV6("ip6", "fd00::1", "fd00::2", "fd00::100");
 
-    /** Stands for a name server on the host's loopback. */
+    /** The address at which guests reach a DNS server on the host's loopback interface. */
     static final String NAME_SERVER = "169.254.100.3";
 
     private static final boolean KERNEL_HAS_IPV6 = Files.exists(Path.of("/proc/sys/net/ipv6"));
 
-    /** Its name in nftables. */
+    /** The address family's name in nftables. */
     final String protocol;
 
-    /** The router, as guests see it. */
+    /** The router's address on the guests' side. */
     final String router;
 
-    /** Stands for the host's loopback, and is the router's gateway. */
+    /** The router's gateway, which also maps to the host's loopback interface. */
     final String host;
 
-    /** The router, as the uplink sees it. */
+    /** The router's address on the uplink's side. */
     final String outer;
 
     Family(final String protocol, final String router, final String host, final String outer) {
@@ -43,7 +43,7 @@ enum Family {
         return address.isLoopbackAddress() || address.isAnyLocalAddress();
     }
 
-    /** Lines for ip(8). Without a link-local address a device sends nothing by itself. */
+    /** Returns ip(8) commands that bring a device up, silent as it has no link-local address. */
     static String linkUp(final String device) {
         return (KERNEL_HAS_IPV6 ? "link set " + device + " addrgenmode none\n" : "")
                 + "link set "
@@ -51,7 +51,6 @@ enum Family {
                 + " up\n";
     }
 
-    /** A line for ip(8). */
     String addAddress(final String address, final String device) {
         return "address add " + address + " dev " + device + (this == IPV6 ? " nodad\n" : "\n");
     }

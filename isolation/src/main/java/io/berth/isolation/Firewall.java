@@ -10,23 +10,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The router's rules, for nftables. docs/isolation.md has them as a table. */
+/** The nftables rules of the sandboxes' router. docs/isolation.md lists them in a table. */
 final class Firewall {
-    /** A node's ports follow its ingress. */
+    /** The number of consecutive ports that a node uses after its ingress port. */
     private static final int FURTHER_NODE_PORTS = 4;
 
     /** Instance metadata and host agents outside the link-local range: Alibaba, Azure, Oracle. */
     private static final List<String> CLOUD_IPV4 =
             List.of("100.100.100.200", "168.63.129.16", "192.0.0.192");
 
-    /** The same over IPv6: Google, Oracle, Scaleway, Akamai. */
+    /** IPv6 addresses of instance metadata services: Google, Oracle, Scaleway, Akamai. */
     private static final List<String> CLOUD_IPV6 =
             List.of("fd20:ce::254", "fd00:c1::a9fe:a9fe", "fd00:42::42", "fd00:a9fe:a9fe::1");
 
     /**
-     * A worker does not know the other workers and the clients. So the usual ports are closed on
-     * every address, and so is the frame that every Aeron stream begins with: length 40, version 0,
-     * type SETUP.
+     * The rule template. A worker does not know the addresses of clients and other workers, so the
+     * rules block Berth's default ports everywhere, and also Aeron's SETUP frame (length 40,
+     * version 0), which starts every stream.
      */
     private static final String RULES =
             """
@@ -96,7 +96,7 @@ final class Firewall {
             final IsolationSettings settings, final List<InetAddress> ofHost) {
         final List<String> closed = new ArrayList<>();
         settings.denied().forEach(destination -> closed.add(to(destination, "{ tcp, udp }")));
-        // The next port has its answers and its control service.
+        // Block the payload port and the next port, used for responses and the control service.
         closed.add(everywhere(settings.workerPort()));
         closed.add(everywhere(settings.workerPort() + 1));
         for (final InetAddress address : ofHost) {
@@ -105,7 +105,7 @@ final class Firewall {
         for (final InetSocketAddress node : settings.nodes()) {
             final List<InetAddress> addresses = resolve(node.getHostString());
             if (!AddressText.isLiteral(node.getHostString())) {
-                // The name may stand for another address tomorrow.
+                // The host name may later resolve to another address, so block the port everywhere.
                 closed.add(everywhere(node.getPort()));
             }
             addresses.forEach(
@@ -123,7 +123,7 @@ final class Firewall {
         return "meta l4proto { tcp, udp } th dport " + port;
     }
 
-    /** All of UDP, since Aeron also listens on ports that the kernel chooses. */
+    /** Matches a cluster member's TCP ports and all of UDP, since Aeron uses ephemeral ports. */
     private static List<String> ofMember(
             final InetAddress address, final int firstTcp, final int lastTcp) {
         return List.of(

@@ -4,37 +4,38 @@ import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A program in a sandbox, with every process that it starts. Thread safe; no method waits unless it
- * says so.
+ * A program in a sandbox, with all its child processes. Thread safe; methods do not block unless
+ * documented.
  */
 public interface Guest {
     /**
-     * Standard output and error. {@code available()} counts all that was written so far, also after
-     * the end. A guest whose output is not read is held back. It need not be closed.
+     * Returns the merged standard output and error. {@code available()} counts all unread bytes,
+     * even after the guest has exited. A guest blocks if its output is not read. The stream need
+     * not be closed.
      */
     InputStream output();
 
-    /** Completes, never exceptionally, when its processes, connections and files are gone. */
+    /** Returns a future that completes, never exceptionally, once the guest is cleaned up. */
     CompletableFuture<GuestEnd> end();
 
-    /** Ends all its processes at once, also frozen ones. They can't refuse. */
+    /** Forcibly kills all the guest's processes, including frozen ones. */
     void kill();
 
-    /** Takes the processor from it until {@link #thaw}. Does nothing on a host that can't. */
+    /** Suspends the guest until {@link #thaw}. Does nothing if the host cannot freeze. */
     void freeze();
 
-    /** Lets it run again. Costs nothing if it is not frozen. */
+    /** Resumes a frozen guest. Costs nothing if the guest is not frozen. */
     void thaw();
 
-    /** Whether it was asked to freeze and not thawed since, even on a host that cannot freeze. */
+    /** Returns whether the guest is marked as frozen, even on a host that cannot freeze. */
     boolean isFrozen();
 
     /**
-     * The CPU time of all its processes so far, including those that have exited. It never
-     * decreases. This method reads files, so it does not belong on the path of a call.
+     * Returns the cumulative CPU time of the guest's processes, including those that have exited.
+     * This method reads files, so keep it off the invocation path.
      */
     CpuTime cpuTime();
 
-    /** The most memory that it was seen to use, or 0 if the host does not tell. */
+    /** Returns the highest observed memory usage, or 0 if the host does not report it. */
     long peakMemoryBytes();
 }

@@ -12,13 +12,13 @@ final class GuestCpu {
     private CpuTime total = CpuTime.ZERO;
 
     /**
-     * @param pid of the guest's shell, which has prepared its network and waits.
+     * @param pid the guest's shell, which has set up its network and is waiting to start.
      */
     GuestCpu(final CpuLedger ledger, final long pid) {
         this.ledger = ledger;
         tree = new ProcessTree(ProcFiles.PROC, pid);
         preparationNs = tree.takeNs();
-        // The shell's children have two counters, and each loses half a tick to rounding.
+        // Add one tick: the children's user and system times each lose half a tick to rounding.
         ledger.addHelper(preparationNs + ProcFiles.TICK_NS);
     }
 
@@ -36,9 +36,7 @@ final class GuestCpu {
         return total;
     }
 
-    /**
-     * Takes the last reading, after the guest's processes have ended and before its cgroup goes.
-     */
+    /** Takes the last reading, after the guest has exited and before its cgroup is removed. */
     synchronized void finish() {
         if (hasCgroup) {
             read();

@@ -10,15 +10,15 @@ public record GuestEnd(Cause cause, int number) {
     private static final int SIGNALLED_FROM = 128;
     private static final int LAST_SIGNAL = 64;
 
-    /** What ended it. */
+    /** The reason why the guest's program stopped. */
     public enum Cause {
-        /** The program ended by itself. */
+        /** The program exited by itself. */
         EXITED,
-        /** As in a shell, an exit status of 128 plus a signal's number counts as that signal. */
+        /** A signal killed the program. As in a shell, exit status 128 + N counts as signal N. */
         SIGNALLED,
-        /** It needed more memory than it may have. */
+        /** The guest exceeded its memory limit. */
         OUT_OF_MEMORY,
-        /** By {@link Guest#kill}. */
+        /** {@link Guest#kill} was called. */
         KILLED
     }
 

@@ -31,7 +31,7 @@ final class GuestFiles {
                     "/etc/pki/tls/cert.pem",
                     "/etc/ca-certificates/extracted");
 
-    /** What runc's default configuration masks in /proc, and the kernel's symbols and settings. */
+    /** The /proc paths that runc masks by default, plus the kernel's symbols and settings. */
     static final List<Path> MASKED =
             Stream.of(
                             "acpi",
@@ -51,7 +51,7 @@ final class GuestFiles {
                     .filter(Files::exists)
                     .toList();
 
-    /** The rest of /etc may hold secrets. */
+    /** The entries of /etc that guests may see. The rest may hold secrets. */
     private static final Pattern OF_ETC =
             Pattern.compile(
                     "alternatives|crypto-policies|fonts|java.*|ld\\.so\\.cache|mime\\.types|os-release|protocols|services");
@@ -59,19 +59,21 @@ final class GuestFiles {
     private final List<Entry> system = new ArrayList<>();
     private final List<Path> secrets;
 
-    /** What is put at a path. */
+    /** The kind of mount or link at a path in the sandbox. */
     enum Type {
         READ_ONLY,
         LINK,
-        /** Writable, in memory. */
+        /** A writable tmpfs. */
         SCRATCH,
-        /** An empty directory over one of the host. */
+        /** An empty directory that hides a host directory. */
         COVER
     }
 
     /**
-     * @param source of what is read-only or a link.
-     * @param bytes of scratch space.
+     * One mount or link.
+     *
+     * @param source the host path of a read-only mount, or the destination of a link.
+     * @param bytes the size of a scratch mount.
      */
     record Entry(Type type, Path target, Path source, long bytes) {
         static Entry readOnly(final Path target, final Path source) {
@@ -100,13 +102,13 @@ final class GuestFiles {
     }
 
     /**
-     * All but /proc and /dev, each after those above it.
+     * Returns the guest's mounts and links except /proc and /dev, parents first.
      *
-     * @param directory for the files that are written for this guest.
+     * @param directory receives the files that are generated for this guest.
      */
     List<Entry> of(final GuestSpec spec, final long user, final Path directory) throws IOException {
         final List<Entry> entries = new ArrayList<>();
-        // These count as memory. A full one is to be a full disk, not the end of the guest.
+        // A tmpfs counts as memory. Cap it, so that filling it gives ENOSPC, not an OOM kill.
         entries.add(
                 new Entry(
                         Type.SCRATCH,
@@ -144,7 +146,7 @@ final class GuestFiles {
         for (final Path secret : secrets) {
             final Path real = Files.exists(secret) ? secret.toRealPath() : source;
             if (real.startsWith(source) && !real.equals(source)) {
-                // Beside a key lie other keys.
+                // Hide the whole directory if possible, as it may contain other keys.
                 final Path hidden =
                         Files.isDirectory(real) || real.getParent().equals(source)
                                 ? real

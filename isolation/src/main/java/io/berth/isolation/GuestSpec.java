@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What to run in a sandbox.
+ * The description of a program to run in a sandbox.
  *
  * @param command program and arguments, with paths as the guest sees them.
- * @param environment all that it gets. The launcher sets {@code AWS_LAMBDA_RUNTIME_API}, and {@code
- *     TMPDIR}, {@code HOME}, {@code PATH} and {@code AWS_ENDPOINT_URL} where they are missing.
- * @param code its working directory, read-only; see {@link Launcher#codePath}.
- * @param readOnly further files and directories, which it sees under the same names. They and the
- *     code must be readable for every user; the directories above them need not be.
- * @param memoryMb its limit, from which its share of the processor and its /tmp follow.
- * @param tenant any text. Guests with the same tenant have one share of the CPU between them.
- * @param function any text. Within a tenant, guests with the same function have one share.
+ * @param environment the complete environment. The launcher sets {@code AWS_LAMBDA_RUNTIME_API},
+ *     and adds {@code TMPDIR}, {@code HOME}, {@code PATH} and {@code AWS_ENDPOINT_URL} if missing.
+ * @param code the read-only working directory; see {@link Launcher#codePath}.
+ * @param readOnly further files and directories, visible under their host paths. They and the code
+ *     must be world-readable; their parent directories need not be.
+ * @param memoryMb the memory limit, which also determines the CPU share and the size of /tmp.
+ * @param tenant any text. Guests with the same tenant split one CPU share.
+ * @param function any text. Within a tenant, guests with the same function split one CPU share.
  */
 public record GuestSpec(
         List<String> command,
@@ -36,7 +36,7 @@ public record GuestSpec(
         return (long) memoryMb << 20;
     }
 
-    /** Without the environment, which holds secrets. */
+    /** Omits the environment, which holds secrets. */
     @Override
     public String toString() {
         return command + " in " + code;

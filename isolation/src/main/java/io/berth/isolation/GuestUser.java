@@ -2,11 +2,11 @@ package io.berth.isolation;
 
 import java.nio.file.Path;
 
-/** Who a guest is. */
+/** Chooses the user ID under which a guest runs. */
 final class GuestUser {
     static final boolean WORKER_IS_ROOT = KernelFiles.isRoot(Path.of("/proc/self"));
 
-    /** Above what distributions give to users and containers. */
+    /** The first guest user ID, above the ranges used for users and containers. */
     private static final long FIRST = 0x7000_0000L;
 
     private static final int WORKERS = 16_384;
@@ -17,8 +17,7 @@ final class GuestUser {
     private GuestUser() {}
 
     /**
-     * User and group on the host, for a guest of root: its own, since the kernel has quotas by
-     * user.
+     * Returns a root worker's user and group ID for a guest, unique as kernel quotas are per user.
      */
     static long onHost(final long serial) {
         return HAS_ALL_IDS

@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the cgroup below which this process may make its own. Changes nothing.
+ * Finds the cgroup in which this process may create child cgroups. Changes nothing.
  *
- * @param proc where the proc file system is.
- * @param systemctl the program that asks systemd.
+ * @param proc the mount point of the proc file system.
+ * @param systemctl the program used to query systemd.
  */
 record HostCgroups(Path proc, String systemctl) {
     static final HostCgroups REAL = new HostCgroups(Path.of("/proc"), "systemctl");
@@ -26,7 +26,7 @@ record HostCgroups(Path proc, String systemctl) {
     static final String UNIFIED = "";
 
     /**
-     * @param root the cgroup that shows at the mount point.
+     * @param root the cgroup that is visible at the mount point.
      */
     record Hierarchy(Path root, Path mountPoint, List<String> controllers) {}
 
@@ -34,13 +34,13 @@ record HostCgroups(Path proc, String systemctl) {
     record Place(Path directory, Path mountPoint, boolean isUnified) {}
 
     /**
-     * @throws IOException with why there is none.
+     * @throws IOException if no cgroup is usable; the message gives the reason.
      */
     Cgroup find() throws IOException {
         return directoryOf("memory").isPresent() ? version1() : version2();
     }
 
-    /** For all guests together: half of what the host, or the worker's unit, may have. */
+    /** Returns the task limit for all guests together: half that of the host or worker's unit. */
     long maxTasks(final Cgroup own) {
         return Stream.concat(
                                 Stream.of(
@@ -133,9 +133,10 @@ record HostCgroups(Path proc, String systemctl) {
     }
 
     /**
-     * To be writable is not enough: root can write every cgroup, and a user that of a terminal. A
-     * container owns the top of what it sees. systemd marks what it delegates since version 251;
-     * before that it only gave the cgroup to the unit's user.
+     * Returns whether this process may manage the cgroup. Write access is not enough, since root
+     * can write every cgroup and a user can write a terminal's. A container owns the top cgroup
+     * that it sees. systemd marks delegated cgroups since version 251; older versions only made the
+     * unit's user their owner.
      */
     private boolean isDelegated(final Path directory) {
         return hierarchies().stream().anyMatch(mount -> mount.mountPoint.equals(directory))
@@ -155,7 +156,10 @@ record HostCgroups(Path proc, String systemctl) {
         }
     }
 
-    /** It marks nothing in Debian 12, and a local cluster's scope holds more than one worker. */
+    /**
+     * Asks the user's systemd, which sets no mark in Debian 12. Checking for foreign processes
+     * would not do, because a local cluster's scope holds more than one worker.
+     */
     private boolean isDelegatedByUsersSystemd(final Path directory) {
         final Matcher user = UNIT_OF_USER.matcher(directory.toString());
         if (!user.matches()) {

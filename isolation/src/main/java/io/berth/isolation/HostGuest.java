@@ -17,11 +17,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * A guest on the worker's own kernel. It begins as a shell that has entered its network and limits
- * and waits. That part does not depend on the function, so it can be done ahead.
+ * A guest that shares the worker's kernel. It starts as a shell that joins its network and cgroups
+ * and then waits. That step does not depend on the function, so it can be done in advance.
  */
 final class HostGuest implements Guest {
-    /** They take the worker's descriptors. Four for each of the most calls in a sandbox. */
+    /** Caps a guest's use of the worker's descriptors: four per slot of the largest sandbox. */
     static final int MAX_CONNECTIONS = 256;
 
     private static final long KILL_INTERVAL_MS = 10;
@@ -44,7 +44,7 @@ final class HostGuest implements Guest {
     private volatile boolean frozen;
     private volatile boolean ending;
 
-    /** Held while the freezer is written, which can block. {@link #kill} never waits for it. */
+    /** Held during a freezer write, which can block. {@link #kill} never waits for this lock. */
     private final Object freezer = new Object();
 
     HostGuest(final HostLauncher.Parts parts, final long serial, final Executor threads)
@@ -72,9 +72,7 @@ final class HostGuest implements Guest {
         }
     }
 
-    /**
-     * Whether it can still be started. It must not keep CPUs that the worker has given up since.
-     */
+    /** Returns whether this spare is still usable, which includes an unchanged CPU affinity. */
     boolean isWaiting() {
         return process.isAlive()
                 && port.isUp().getAsBoolean()
@@ -135,7 +133,7 @@ final class HostGuest implements Guest {
         limits.watch(process);
         final boolean killed = !beginEnding();
         killUntilGone();
-        // It outlives a launching program that was killed from outside.
+        // The sandbox's first process survives if its launching program was killed externally.
         PidFile.in(directory).process().ifPresent(ProcessHandle::destroyForcibly);
         peakMemoryBytes();
         cpu.finish();
@@ -151,11 +149,11 @@ final class HostGuest implements Guest {
         }
     }
 
-    /** The first process inside may not be there yet. The one outside ends after all of them. */
+    /** Kills the sandbox's first process, which may not exist yet, until its launcher exits. */
     private void killUntilGone() {
         // On cgroups v1, a frozen process does not die.
         setFrozen(false);
-        // Without a cgroup, the time of processes that die with their namespace is lost.
+        // Without a cgroup, the CPU time of processes killed with their namespace is lost.
         cpu.read();
         for (int kills = 0; process.isAlive(); kills++) {
             PidFile.in(directory).unchecked().ifPresent(ProcessHandle::destroyForcibly);
@@ -166,7 +164,7 @@ final class HostGuest implements Guest {
         }
     }
 
-    /** Ends one that was not started. */
+    /** Kills and cleans up a guest that was never started. */
     void discard() {
         if (process != null) {
             process.destroyForcibly().onExit().join();
@@ -199,7 +197,7 @@ final class HostGuest implements Guest {
         }
     }
 
-    /** Whether this is the first to ask. From now on it is never frozen again. */
+    /** Marks the guest as stopping, which rules out freezing. Returns true on the first call. */
     private synchronized boolean beginEnding() {
         final boolean first = !ending;
         ending = true;

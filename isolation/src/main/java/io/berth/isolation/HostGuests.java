@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 
-/** The guests of one confinement, and a spare one that the next start takes. Thread safe. */
+/** The running guests of one confinement, and a spare guest for the next start. Thread safe. */
 final class HostGuests implements AutoCloseable {
     private final HostLauncher.Parts parts;
     private final ExecutorService threads =
@@ -22,7 +22,7 @@ final class HostGuests implements AutoCloseable {
     private final Set<HostGuest> started = ConcurrentHashMap.newKeySet();
     private final Set<Long> places = ConcurrentHashMap.newKeySet();
 
-    /** Starts share it, so that closing waits for them. */
+    /** Launches hold the read lock, so that {@link #close} waits for them. */
     private final ReadWriteLock gate = new ReentrantReadWriteLock();
 
     private CompletableFuture<Optional<HostGuest>> spare;
@@ -37,7 +37,7 @@ final class HostGuests implements AutoCloseable {
         gate.readLock().lock();
         try {
             if (closed) {
-                throw new IOException("the worker is ending");
+                throw new IOException("the worker is shutting down");
             }
             HostGuest ready = takeSpare().join().orElse(null);
             if (ready != null && !ready.isWaiting()) {
@@ -69,7 +69,7 @@ final class HostGuests implements AutoCloseable {
                                 try {
                                     return Optional.of(prepare());
                                 } catch (final IOException failed) {
-                                    // The next start tries by itself, and has somebody to tell.
+                                    // The next launch retries and reports any failure.
                                     return Optional.empty();
                                 }
                             },
@@ -90,7 +90,7 @@ final class HostGuests implements AutoCloseable {
         }
     }
 
-    /** Places go round, so that an address and a user rest long before another guest gets them. */
+    /** Assigns serials round-robin, to reuse addresses and user IDs as late as possible. */
     private synchronized long nextSerial() throws IOException {
         while (places.size() < Network.MAX_GUESTS) {
             final long serial = ++lastSerial;

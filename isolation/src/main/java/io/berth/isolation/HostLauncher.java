@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Launches on the worker's own kernel, with the best confinement and limits that work there. */
+/** Launches guests on the worker's kernel, with the best isolation and limits that work there. */
 final class HostLauncher implements Launcher {
     private static final String DELEGATE =
             "on cgroups v2 run the worker as berth-worker.service or under 'systemd-run --user --scope -p Delegate=yes', on v1 as root";
@@ -43,7 +43,7 @@ final class HostLauncher implements Launcher {
     private Parts parts;
     private HostGuests guests;
 
-    /** What guests are made of. */
+    /** The components that all guests of a launcher share. */
     record Parts(
             Confinement confinement,
             Network network,
@@ -58,7 +58,7 @@ final class HostLauncher implements Launcher {
     }
 
     /**
-     * @param useCgroups false: only tells whether it could.
+     * @param useCgroups false to only report whether cgroups are usable, without creating any.
      */
     HostLauncher(
             final IsolationSettings settings,
@@ -144,7 +144,7 @@ final class HostLauncher implements Launcher {
                         + String.join(" and ", failures));
     }
 
-    /** That a program is installed does not say that kernel and policy let it work. */
+    /** Runs a trial guest, since the kernel or a security policy may block an installed program. */
     private void tryOut(final LauncherKind kind) throws IOException {
         final Confinement confinement = confinement(kind);
         network =

@@ -11,7 +11,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The host's own network. A guest is known by its port on loopback. */
+/** Runs guests in the host's network. A separate loopback port identifies each guest. */
 record HostNetwork(EventLoop loop) implements Network {
     private static final String LOOPBACK = "127.0.0.1";
 
@@ -46,6 +46,6 @@ record HostNetwork(EventLoop loop) implements Network {
 
     @Override
     public void close() {
-        // Each listener has ended with its guest.
+        // Each listener was closed together with its guest.
     }
 }

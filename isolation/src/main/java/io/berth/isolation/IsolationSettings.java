@@ -13,15 +13,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a launcher needs of a worker's configuration.
+ * The part of a worker's configuration that a launcher needs.
  *
- * @param nodes their ingress endpoints, not resolved.
- * @param workerPort for payloads; 0: none.
- * @param metricsPort 0: none.
- * @param frontEnd which functions may reach; null: none.
- * @param allowed for functions, whatever else closes it.
- * @param denied to functions, beside the cell.
- * @param secrets files and directories that no function sees, wherever they are.
+ * @param nodes the nodes' ingress endpoints, unresolved.
+ * @param workerPort the payload port, or 0 if there is none.
+ * @param metricsPort the metrics port, or 0 if there is none.
+ * @param frontEnd the URL of a front end that functions may reach, or null.
+ * @param allowed destinations that functions may reach, overriding all other rules.
+ * @param denied destinations that functions may not reach, in addition to the cluster.
+ * @param secrets files and directories that are hidden from all functions.
  */
 public record IsolationSettings(
         LauncherKind kind,
@@ -36,15 +36,15 @@ public record IsolationSettings(
     private static final String FRONT_END = "berth.worker.endpoint.url";
     private static final Pattern ENDPOINT = Pattern.compile("(?:\\d+=)?(.*):(\\d{1,5})");
 
-    /** For a launcher that belongs to no cell. */
+    /** Returns the settings for a launcher that belongs to no cluster. */
     public static IsolationSettings defaults() {
         return of(new ProcessProperties(new Properties(), Map.of(), new Properties()));
     }
 
     /**
-     * Looks at nothing but the properties.
+     * Reads the settings from the properties, without accessing files or the network.
      *
-     * @throws ConfigurationException with one line.
+     * @throws ConfigurationException with a one-line message.
      */
     public static IsolationSettings of(final ProcessProperties properties) {
         return new IsolationSettings(
@@ -76,7 +76,7 @@ public record IsolationSettings(
                 .filter(item -> !item.isEmpty());
     }
 
-    /** The worker itself refuses what is wrong with these. */
+    /** Skips malformed endpoints, which the worker's own validation rejects. */
     private static Stream<InetSocketAddress> endpoints(
             final ProcessProperties properties, final String key) {
         return items(properties, key)
@@ -120,7 +120,7 @@ public record IsolationSettings(
                 return url;
             }
         } catch (final URISyntaxException ignored) {
-            // Refused as any other text.
+            // Rejected below, like any other invalid value.
         }
         throw ProcessProperties.bad(FRONT_END, text, "a URL such as http://10.0.0.1:9000");
     }

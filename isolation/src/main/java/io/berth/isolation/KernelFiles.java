@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Files of /proc and of cgroups, which come and go with what they describe. */
+/** Reads and writes /proc and cgroup files, which can disappear at any time. */
 public final class KernelFiles {
     private KernelFiles() {}
 
-    /** Empty if it can't be read. */
+    /** Returns the file's trimmed text, or an empty string if the file cannot be read. */
     public static String read(final Path file) {
-        // Files.readString begins with one byte, and a sysctl answers only the first read.
+        // Files.readString first reads one byte, and a sysctl file answers only the first read.
         try (InputStream stream = new FileInputStream(file.toFile())) {
             final ByteArrayOutputStream text = new ByteArrayOutputStream();
             stream.transferTo(text);
@@ -33,13 +33,13 @@ public final class KernelFiles {
         return text.isEmpty() ? List.of() : List.of(text.split("\\s+"));
     }
 
-    /** The number that is all of a file, or 0. */
+    /** Returns the number that the file contains, or 0. */
     static long number(final Path file) {
         return ProcFiles.numbers(read(file), 1)[0];
     }
 
     /**
-     * The number after a word, or 0. The last counts: a process chooses its name, which is first.
+     * Returns the number after the last {@code name}, or 0. A process name can fake earlier ones.
      */
     static long field(final List<String> words, final String name) {
         final int at = words.lastIndexOf(name) + 1;
@@ -56,14 +56,13 @@ public final class KernelFiles {
         }
     }
 
-    /** For what not every kernel has. */
     static void writeIfThere(final Path file, final Object value) throws IOException {
         if (Files.exists(file)) {
             write(file, value);
         }
     }
 
-    /** Empty if it can't be listed. */
+    /** Returns the directory's sorted entries, or an empty list if it cannot be read. */
     static List<Path> list(final Path directory) {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList();

@@ -9,41 +9,42 @@ import java.util.function.Consumer;
 /**
  * Starts programs in sandboxes. Thread safe.
  *
- * <p>The contract has no process id, no address and no file that both sides write. So a launcher
- * may give each guest a kernel of its own: paths become read-only shares, the output a console, the
- * connections those of a tap device or vsock.
+ * <p>The interface exposes no process ID, address or shared writable file, so an implementation
+ * could run each guest in a VM, with read-only shares for paths, a console for output, and a tap
+ * device or vsock for connections.
  */
 public interface Launcher extends AutoCloseable {
-    /** The one thread that serves the connections of all guests. It ends with the launcher. */
+    /** Returns the single thread that serves all guests' connections until the launcher closes. */
     EventLoop eventLoop();
 
-    /** Where a guest sees this directory if it is its {@link GuestSpec#code}. */
+    /** Returns the path at which a guest sees its {@link GuestSpec#code} directory. */
     String codePath(Path code);
 
     /**
-     * Starts a guest, which blocks for milliseconds. A program that can't be run is a guest that
-     * ends with status 126 or 127 and says why in its output.
+     * Starts a guest, blocking for some milliseconds. If the program cannot be run, the guest exits
+     * with status 126 or 127 and prints the reason to its output.
      *
-     * @param connections gets each connection of this guest to its {@code AWS_LAMBDA_RUNTIME_API},
-     *     on the event loop and before the first read, possibly before this method returns.
-     * @throws IOException with one line for people. Nothing is left behind.
+     * @param connections receives each connection of this guest to its {@code
+     *     AWS_LAMBDA_RUNTIME_API}, on the event loop and before the first read, possibly before
+     *     this method returns.
+     * @throws IOException with a readable one-line message. Nothing is left behind.
      */
     Guest launch(GuestSpec spec, Consumer<Channel> connections) throws IOException;
 
     /**
-     * The CPU time of its guests and helper programs so far. A running guest counts as of the last
-     * call of its {@link Guest#cpuTime}. This method reads files.
+     * Returns the cumulative CPU time of guests and helper programs. A running guest counts as of
+     * the last call of its {@link Guest#cpuTime}. This method reads files.
      */
     LauncherCpu cpuTime();
 
     /**
-     * Runs a guest that does nothing, and blocks until it has ended.
+     * Runs a guest that does nothing, and blocks until it has exited.
      *
-     * @throws IOException with one line that says why the host cannot run it.
+     * @throws IOException with a one-line reason why the host cannot run guests.
      */
     void check() throws IOException;
 
-    /** Ends all guests, and waits until all that was made for them is removed. */
+    /** Kills all guests, and waits until their resources are removed. */
     @Override
     void close();
 }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The values of {@code berth.worker.isolation}. */
 public enum LauncherKind {
-    /** The first of the others that works on the host. */
+    /** Uses the first of the following kinds that works on the host. */
     AUTO,
     BUBBLEWRAP,
     RUNC,

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Where a worker gets its {@link Launcher}. */
+/** Creates a worker's {@link Launcher}. */
 public final class Launchers {
     private Launchers() {}
 
     /**
-     * Opens the launcher that the settings name, and tries it. Blocks for up to a second.
+     * Opens and tests the configured launcher. Blocks for up to a second.
      *
-     * @param directory the same for a worker and its successors. No guest sees it or its parent.
-     * @param warnings hears, on any thread, what the host lacks and what could not be removed.
-     * @throws IOException with one line for people.
+     * @param directory must stay the same across worker restarts. No guest sees it or its parent.
+     * @param warnings receives, on any thread, missing host features and cleanup failures.
+     * @throws IOException with a readable one-line message.
      */
     public static Launcher open(
             final IsolationSettings settings, final Path directory, final Consumer<String> warnings)
@@ -38,14 +38,14 @@ public final class Launchers {
         try {
             Workspace.sweepAbandoned(directory);
         } catch (final IOException ignored) {
-            // No reason not to start. The workspace stays for the next try.
+            // The worker can start anyway. The next cleanup tries this workspace again.
         }
     }
 
     /**
-     * What a worker would get that is started as this process was. Starts one sandbox to see.
+     * Reports the isolation that a worker started like this process would get. Runs one sandbox.
      *
-     * @throws IOException if it could run no function in a process.
+     * @throws IOException if such a worker could not run function processes at all.
      */
     public static List<Protection> examine(final IsolationSettings settings) throws IOException {
         final Path directory = Files.createTempDirectory("berth-doctor-");

@@ -4,44 +4,44 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Holds one guest to its memory, its processes and its share of the processor. */
+/** Enforces one guest's limits on memory, processes and CPU share. */
 interface Limits {
-    /** Processes and threads of a guest, as in Lambda. */
+    /** The maximum number of processes and threads in a guest, as in Lambda. */
     int MAX_TASKS = 1_024;
 
-    /** Makes the limits of each guest. */
+    /** Creates the limits of each guest. */
     interface Factory {
         Limits create(String name) throws IOException;
     }
 
-    /** Commands by which a shell puts itself, and all that it starts, under them. */
+    /** Returns commands by which a shell puts itself and its children under these limits. */
     String joinScript();
 
     /** Whether the kernel counts the guest's tasks against {@link #MAX_TASKS}. */
     boolean countsTasks();
 
     /**
-     * Puts the waiting shell among the guests of its tenant and function.
+     * Moves the guest's waiting shell into the CPU group of its tenant and function.
      *
      * @return commands that the shell must run before it starts the guest.
      */
     String assign(GuestSpec spec, long pid) throws IOException;
 
-    /** Call it after {@link #assign}. */
+    /** Sets the memory limit. Must be called after {@link #assign}. */
     void limitMemory(long bytes) throws IOException;
 
-    /** Waits until the process has ended, or has to be ended for its memory. */
+    /** Waits until the process exits or must be killed for exceeding its memory limit. */
     void watch(Process process);
 
     boolean ranOutOfMemory();
 
     long peakMemoryBytes();
 
-    /** Empty if the limits do not count CPU time. Call it after {@link #assign}. */
+    /** Returns a counter if these limits track CPU time. Must be called after {@link #assign}. */
     Optional<CpuCounter> cpuCounter(Path proc);
 
     void setFrozen(boolean frozen) throws IOException;
 
-    /** Kills what is still under them, waits for its end and removes them. */
+    /** Kills the remaining processes, waits for them to exit, and removes the limits. */
     void remove() throws IOException;
 }

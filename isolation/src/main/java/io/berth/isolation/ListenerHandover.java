@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gets the worker a listening socket in the router's namespace, so that calls pass no relay. A
- * process with threads can't enter a user namespace. So a short-lived JVM is started in there,
- * which makes the socket and sends its descriptor.
+ * Gives the worker a listening socket in the router's namespace, so that calls need no proxy. A
+ * multithreaded process cannot enter a user namespace, so a short-lived JVM starts there, creates
+ * the socket and sends the worker its descriptor.
  */
 final class ListenerHandover implements AutoCloseable {
     private static final int BACKLOG = 4_096;
@@ -23,7 +23,7 @@ final class ListenerHandover implements AutoCloseable {
     private final Process sender;
 
     /**
-     * @param enter runs a command in the namespace.
+     * @param enter the command prefix that enters the namespace.
      */
     ListenerHandover(final List<String> enter, final Path address) throws IOException {
         try {
@@ -56,7 +56,7 @@ final class ListenerHandover implements AutoCloseable {
         }
     }
 
-    /** The sender. Its argument is the mailbox. */
+    /** Runs in the helper JVM, and sends the listener to the Unix socket named by the argument. */
     public static void main(final String[] arguments) throws IOException {
         Epoll.ensureAvailability();
         final Socket listener = Socket.newSocketStream();
@@ -67,7 +67,7 @@ final class ListenerHandover implements AutoCloseable {
         toWorker.sendFd(listener.intValue());
     }
 
-    /** Waits for the descriptor. */
+    /** Waits for the helper JVM, and returns the listener's file descriptor. */
     int receive() throws IOException {
         Programs.awaitExit(sender, TimeUnit.SECONDS.toMillis(Programs.PATIENCE_SECONDS));
         final int descriptor = mailbox.recvFd();

@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** How guests reach the Runtime API and the world. */
+/** Connects guests to the Runtime API and to external networks. */
 interface Network extends AutoCloseable {
-    /** Guests at a time. Their serial numbers differ modulo this. */
+    /** The maximum number of concurrent guests, whose serial numbers differ modulo this value. */
     int MAX_GUESTS = 8_192;
 
     /**
-     * The place of one guest.
+     * One guest's attachment to the network.
      *
-     * @param wrapper runs a command there.
-     * @param script what a shell there has to do first.
-     * @param runtimeApi host and port, as the guest reaches it.
-     * @param isUp whether the Runtime API still listens there.
-     * @param detach after it no connection arrives.
+     * @param wrapper the command prefix that enters the guest's network.
+     * @param script setup commands that the guest's shell must run first.
+     * @param runtimeApi the Runtime API's host and port, as seen by the guest.
+     * @param isUp whether the Runtime API still listens at that address.
+     * @param detach stops accepting the guest's connections.
      */
     record Port(
             List<String> wrapper,
@@ -37,12 +37,12 @@ interface Network extends AutoCloseable {
 
     Port attach(long serial, Consumer<Channel> connections) throws IOException;
 
-    /** The URL by which a guest reaches what the host reaches by this one. */
+    /** Translates a URL that works on the host into the equivalent URL for a guest. */
     String translate(URI url);
 
     Protection protection();
 
-    /** The CPU time of the program that currently forwards the guests' packets. Does not wait. */
+    /** Returns the CPU time of the program that now forwards guests' packets, without blocking. */
     default long cpuNs() {
         return 0;
     }
@@ -50,7 +50,6 @@ interface Network extends AutoCloseable {
     @Override
     void close();
 
-    /** A server that hands over its connections. */
     static ServerBootstrap server(
             final EventLoop loop,
             final ChannelFactory<ServerChannel> listener,

@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A guest's output on Linux, where a guest can open its own pipe and take bytes back. The JDK's
- * stream would then wait for what it has counted, on the thread of all guests. This one holds what
- * it counts.
+ * A guest's output on Linux. A guest can open its own pipe and read bytes back, after which the
+ * JDK's stream would block on bytes that it reported as available, stalling the thread that serves
+ * all guests. This stream buffers every byte that it reports.
  */
 final class OutputPipe extends InputStream {
     private static final int PIPE_BYTES = 64 << 10;
@@ -24,11 +24,11 @@ final class OutputPipe extends InputStream {
         final FileDescriptor[] ends = FileDescriptor.pipe();
         pipe = ends[0];
         ends[1].close();
-        // Lets a guest of another user open /dev/stdout.
+        // Lets a guest that runs as another user open /dev/stdout.
         file().setWritable(true, false);
     }
 
-    /** To open for writing. That end blocks, unlike this one. */
+    /** Returns the path of the pipe's write end. Unlike the read end, it is blocking. */
     File file() {
         return new File("/proc/self/fd/" + pipe.intValue());
     }
@@ -80,13 +80,13 @@ final class OutputPipe extends InputStream {
         return count;
     }
 
-    /** Gives back the descriptor. What was written can still be read. */
+    /** Closes the pipe. Output written so far can still be read. */
     synchronized void seal() {
         try {
             fetch();
             pipe.close();
         } catch (final IOException ignored) {
-            // An open pipe fails at neither.
+            // Reading and closing an open pipe do not fail.
         }
     }
 }

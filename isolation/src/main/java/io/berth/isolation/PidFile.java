@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A file whose first number is a process, which may have ended since. */
+/** A file whose first number is the ID of a process, which may have exited since. */
 record PidFile(Path file) {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,10}");
 
-    /** The one that sweep.sh looks for. */
+    /** Returns the directory's PID file, under the name that sweep.sh expects. */
     static PidFile in(final Path directory) {
         return new PidFile(directory.resolve("pid"));
     }
@@ -21,7 +21,7 @@ record PidFile(Path file) {
         Files.writeString(file, pid + "\n");
     }
 
-    /** Empty also if the number now belongs to a process that is younger than the file. */
+    /** Returns the process, or empty if it has exited or a newer process has reused its ID. */
     Optional<ProcessHandle> process() {
         final Instant written = Instant.ofEpochMilli(file.toFile().lastModified()).plusSeconds(1);
         return unchecked()
@@ -30,7 +30,7 @@ record PidFile(Path file) {
                                 process.info().startInstant().filter(written::isAfter).isPresent());
     }
 
-    /** For one who knows that the number is still in use. Does not depend on the clock. */
+    /** Returns the process without checking for ID reuse, and so without relying on the clock. */
     Optional<ProcessHandle> unchecked() {
         final Matcher number = NUMBER.matcher(KernelFiles.read(file));
         return number.find() ? ProcessHandle.of(Long.parseLong(number.group())) : Optional.empty();

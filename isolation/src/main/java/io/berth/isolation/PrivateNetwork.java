@@ -13,12 +13,12 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * A network namespace for each guest, with one link to the worker's {@link Router}. A guest is
- * known by its address, which it can't change. Namespace and link end with the guest's last
- * process.
+ * Gives each guest a network namespace with one link to the worker's {@link Router}. A guest is
+ * identified by its address, which it cannot change. Namespace and link disappear with the guest's
+ * last process.
  */
 final class PrivateNetwork implements Network {
-    /** Fixed neighbours take no place in the ARP table, which all namespaces of a host share. */
+    /** Sets up a guest's link. Permanent neighbours do not fill the host-wide ARP table. */
     private static final String LINK =
             """
             %1$s -batch - <<END

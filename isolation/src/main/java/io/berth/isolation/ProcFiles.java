@@ -3,7 +3,7 @@ package io.berth.isolation;
 import java.nio.file.Path;
 import java.util.StringTokenizer;
 
-/** Reads CPU figures of processes and threads from /proc. A missing or odd file counts as 0. */
+/** Reads CPU figures of processes and threads from /proc. Missing or malformed files give 0. */
 public final class ProcFiles {
     public static final Path PROC = Path.of("/proc");
 
@@ -32,13 +32,13 @@ public final class ProcFiles {
                 fields[16]);
     }
 
-    /** The exact times of one thread, given its directory. */
+    /** Returns a thread's exact CPU and wait times, given its /proc directory. */
     static CpuTime schedstat(final Path thread) {
         final long[] fields = numbers(KernelFiles.read(thread.resolve("schedstat")), 2);
         return new CpuTime(fields[0], fields[1]);
     }
 
-    /** The CPUs on which the calling thread may run, such as {@code 0-3,8}; empty if unknown. */
+    /** Returns the calling thread's allowed CPUs, such as {@code 0-3,8}, or "" if unknown. */
     public static String affinity(final Path proc) {
         final String status = KernelFiles.read(proc.resolve("thread-self/status")) + "\n";
         final int at = status.lastIndexOf(AFFINITY);
@@ -47,7 +47,7 @@ public final class ProcFiles {
                 : status.substring(at + AFFINITY.length(), status.indexOf('\n', at)).strip();
     }
 
-    /** The first words of a text as numbers. A word that is missing or no number is 0. */
+    /** Parses the first {@code count} words as numbers. Missing or non-numeric words give 0. */
     public static long[] numbers(final String text, final int count) {
         final long[] numbers = new long[count];
         final StringTokenizer words = new StringTokenizer(text);
@@ -56,7 +56,7 @@ public final class ProcFiles {
             try {
                 numbers[i] = Character.isLetter(word.charAt(0)) ? 0 : Long.parseLong(word);
             } catch (final NumberFormatException ignored) {
-                // It stays 0.
+                // The number stays 0.
             }
         }
         return numbers;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** No more than a process group. Job control makes it, since macOS has no setsid(1). */
+/** Runs a guest in a plain process group, created by job control since macOS has no setsid(1). */
 final class ProcessGroup implements Confinement {
     private static final String SUPERVISOR =
             "exec 2>/dev/null; set -m; /bin/sh -s <&0 & set +m; echo $! >\"$0\"; wait $!; status=$?; kill -s KILL -- -$!; exit $status";

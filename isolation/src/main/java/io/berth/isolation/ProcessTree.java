@@ -28,7 +28,7 @@ final class ProcessTree implements CpuCounter {
         hasProc = Files.isDirectory(proc);
     }
 
-    /** The directory of each process in the tree with those of its threads, parents first. */
+    /** Maps each process's /proc directory to its threads' directories, parents first. */
     static Map<Path, List<Path>> walk(final Path proc, final long pid) {
         final Map<Path, List<Path>> tree = new LinkedHashMap<>();
         final List<Path> found = new ArrayList<>(List.of(proc.resolve(Long.toString(pid))));
@@ -45,8 +45,8 @@ final class ProcessTree implements CpuCounter {
     }
 
     /**
-     * The sum is too low for a moment if a child is reaped during a reading. It stays lower if a
-     * process has left the tree.
+     * Ignores one drop of the sum, which occurs if a child is reaped during a reading. A lasting
+     * drop means that a process has left the tree, and becomes the new baseline.
      */
     @Override
     public long takeNs() {
@@ -63,7 +63,7 @@ final class ProcessTree implements CpuCounter {
         threads = new ArrayList<>();
         long sumNs = 0;
         for (final Map.Entry<Path, List<Path>> process : walk(proc, pid).entrySet()) {
-            // The stat file is rounded down to ticks, and the exact files lack exited threads.
+            // Take the larger: stat is rounded down to ticks, and schedstat omits exited threads.
             final ProcFiles.Stat stat = ProcFiles.stat(process.getKey());
             long livingNs = 0;
             for (final Path thread : process.getValue()) {

@@ -16,20 +16,20 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds and runs the host's programs. They get nothing of the worker's environment. */
+/** Finds and runs the host's programs, which do not inherit the worker's environment. */
 final class Programs {
     static final String SHELL = "/bin/sh";
     static final String SYSTEM_PATH =
             "/usr/local/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin";
 
-    /** So long that a busy host is never taken for one that can't isolate. */
+    /** The timeout for helper programs, long enough not to mistake a busy host for a broken one. */
     static final long PATIENCE_SECONDS = 60;
 
     private static final Optional<String> SETSID = find("setsid");
 
     private Programs() {}
 
-    /** A condition that may find that it will never hold. */
+    /** A condition to wait for. It throws an exception if it can never become true. */
     interface Condition {
         boolean holds() throws IOException;
     }
@@ -53,7 +53,7 @@ final class Programs {
                                                 + ")"));
     }
 
-    /** In a session of its own: Ctrl-C is for the worker, which lets its calls finish. */
+    /** Uses a new session, so that Ctrl-C reaches only the worker, which lets its calls finish. */
     static ProcessBuilder builder(final List<String> command) {
         final ProcessBuilder builder =
                 new ProcessBuilder(Stream.concat(SETSID.stream(), command.stream()).toList());
@@ -62,7 +62,7 @@ final class Programs {
         return builder.redirectErrorStream(true);
     }
 
-    /** Runs a program that prints little, and returns that. */
+    /** Runs a program whose output is short, and returns the output. */
     static String run(final List<String> command, final String input) throws IOException {
         final Process process = builder(command).start();
         try {
@@ -77,16 +77,16 @@ final class Programs {
         }
     }
 
-    /** Gives a process all its input. */
+    /** Writes the input to a process and closes its standard input. */
     static void send(final Process process, final String input) {
         try (OutputStream stream = process.getOutputStream()) {
             stream.write(input.getBytes(UTF_8));
         } catch (final IOException ignored) {
-            // It has ended; its status and output say why.
+            // The process has exited; its status and output give the reason.
         }
     }
 
-    /** Runs a script up to the NUL that it prints to standard error when it is ready. */
+    /** Starts a script, and waits until it signals readiness with a NUL on standard error. */
     static Process startUntilReady(
             final List<String> wrapper, final String script, final Redirect output)
             throws IOException {
@@ -116,7 +116,7 @@ final class Programs {
         }
     }
 
-    /** Goes on when interrupted, since nothing may be left half removed. */
+    /** Keeps waiting when interrupted, so that a cleanup is never left half done. */
     static boolean awaitExit(final Process process, final long milliseconds) {
         try {
             return process.waitFor(milliseconds, TimeUnit.MILLISECONDS);
@@ -137,7 +137,7 @@ final class Programs {
         }
     }
 
-    /** What has been printed so far, in one line. */
+    /** Returns the output available so far, as one line. */
     static String said(final InputStream output) throws IOException {
         return oneLine(new String(output.readNBytes(output.available()), UTF_8));
     }
@@ -150,7 +150,7 @@ final class Programs {
         return Stream.concat(command.stream(), Stream.of(more)).toList();
     }
 
-    /** One word for a shell, whatever is in it. */
+    /** Quotes any text as a single shell word. */
     static String quote(final Object word) {
         return "'" + word.toString().replace("'", "'\\''") + "'";
     }

@@ -1,11 +1,11 @@
 package io.berth.isolation;
 
 /**
- * How a host does one part of isolation.
+ * Describes how well a host supports one aspect of isolation.
  *
- * @param name short and stable.
- * @param found what is used, or what is missing and what follows from that.
- * @param remedy empty if nothing is missing.
+ * @param name a short, stable name for the aspect.
+ * @param found the mechanism in use, or the missing feature and its consequence.
+ * @param remedy how to get the missing feature, or empty if nothing is missing.
  */
 public record Protection(String name, String found, String remedy) {
     public boolean isComplete() {

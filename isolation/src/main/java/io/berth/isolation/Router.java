@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A user and a network namespace between the guests and the host. It has the Runtime API's socket,
- * the {@link Firewall} and the {@link Uplink}. A process holds it until the worker's pipe closes.
+ * A user and network namespace between the guests and the host. It contains the Runtime API's
+ * socket, the {@link Firewall} and the {@link Uplink}. A holder process keeps it alive until the
+ * worker's pipe closes.
  */
 final class Router implements AutoCloseable {
     static final int RUNTIME_API_PORT = 9001;
@@ -52,7 +53,7 @@ final class Router implements AutoCloseable {
             throw new IOException(
                     "user namespaces are not allowed (" + refused.getMessage() + ")", refused);
         }
-        // By way of /proc, since the name of a Unix socket has to be short.
+        // Reach the directory through /proc, since a Unix socket's path must be short.
         try (ListenerHandover handover =
                 new ListenerHandover(enter(), Path.of("/proc/" + pid(), "cwd/handover"))) {
             connect(settings, directory);
@@ -70,10 +71,10 @@ final class Router implements AutoCloseable {
         }
     }
 
-    /** Without a firewall there is no uplink. Guests run all the same. */
+    /** Sets up the firewall, then the uplink. If either fails, guests have no network access. */
     private void connect(final IsolationSettings settings, final Path directory)
             throws IOException {
-        // A new namespace may inherit that the host forwards.
+        // Turn forwarding off first, since a new namespace may inherit it from the host.
         forward(List.of(Family.IPV4), 0);
         try {
             final List<NetworkInterface> devices = NetworkInterface.networkInterfaces().toList();
@@ -147,12 +148,12 @@ final class Router implements AutoCloseable {
         return Programs.with(enterAsOwner(), "--user", "--preserve-credentials");
     }
 
-    /** Runs a command with the right to change this network. Root has it where it is. */
+    /** Returns the command prefix that grants the right to change this network; empty for root. */
     List<String> asOwner() {
         return GuestUser.WORKER_IS_ROOT ? List.of() : enter();
     }
 
-    /** Runs a command in this network, for one who has that right. */
+    /** Returns the command prefix that enters this network, for use after {@link #asOwner}. */
     List<String> enterAsOwner() {
         return List.of(nsenter, "--target", Long.toString(pid()), "--net");
     }

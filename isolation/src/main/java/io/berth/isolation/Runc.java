@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An OCI container by runc 1.1 or newer. */
+/** Confines a sandbox in an OCI container, using runc 1.1 or newer. */
 final class Runc implements Confinement {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -32,7 +32,7 @@ final class Runc implements Confinement {
             throws IOException {
         JSON.writeValue(
                 directory.resolve("config.json").toFile(), configuration(spec, serial, directory));
-        // runc would move the guest out of its cgroup. Rootless, it leaves alone what is read-only.
+        // Remount cgroups read-only, or rootless runc would move the guest out of its cgroup.
         final StringBuilder script = new StringBuilder();
         for (final HostCgroups.Hierarchy hierarchy : HostCgroups.REAL.hierarchies()) {
             script.append(
@@ -67,7 +67,7 @@ final class Runc implements Confinement {
 
     private Map<String, Object> configuration(
             final GuestSpec spec, final long serial, final Path directory) throws IOException {
-        // An ordinary user has one id, and runc wants it to be 0 inside. It has no capabilities.
+        // A non-root worker has one user ID, which runc must map to 0. It gets no capabilities.
         final long user = GuestUser.WORKER_IS_ROOT ? GuestUser.onHost(serial) : 0;
         final Path root = Files.createDirectory(directory.resolve("root"));
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The system calls that guests are refused: those that namespaces do not separate, and new user
+ * The system calls denied to guests: those that namespaces do not isolate, and the creation of user
  * namespaces, in which a guest could mount its own cgroup and raise its limits.
  */
 final class SystemCalls {
     private static final int EPERM = 1;
 
-    /** Makes libraries fall back on an older call. */
+    /** The error that makes libraries fall back to an older system call. */
     private static final int ENOSYS = 38;
 
     private static final int CLONE_NEWUSER = 0x1000_0000;
@@ -21,7 +21,7 @@ final class SystemCalls {
     /** The socket families that functions may use: Unix, IPv4, IPv6 and netlink. */
     private static final List<Integer> FAMILIES = List.of(1, 2, 10, 16);
 
-    /** The kernel has fewer families than this, and refuses higher numbers itself. */
+    /** An upper bound on socket family numbers. The kernel itself rejects higher numbers. */
     private static final int FAMILY_BOUND = 128;
 
     static final List<Refusal> REFUSED =
@@ -53,7 +53,7 @@ final class SystemCalls {
     private static final int AARCH64 = 0xC000_00B7;
     private static final int FIRST_OF_X32 = 0x4000_0000;
 
-    /** Holds where the bits {@code mask} of the first argument are {@code value}. */
+    /** Denies a system call if its first argument ANDed with {@code mask} equals {@code value}. */
     record Refusal(String name, int onX86, int onArm, int errno, int mask, int value) {}
 
     private SystemCalls() {}
@@ -64,7 +64,7 @@ final class SystemCalls {
         return List.copyOf(all);
     }
 
-    /** Covers the other families with aligned blocks, because a refusal compares under a mask. */
+    /** Denies all other socket families, in aligned blocks since a rule compares under a mask. */
     private static void refuseFamilies(final int first, final int count, final List<Refusal> all) {
         if (FAMILIES.stream().noneMatch(family -> family >= first && family < first + count)) {
             all.add(new Refusal("socket", 41, 198, EPERM, -count, first));
@@ -75,7 +75,7 @@ final class SystemCalls {
         }
     }
 
-    /** The filter for this processor. Calls in the manner of another are all refused. */
+    /** Returns the seccomp filter for this architecture. It denies all calls of other ABIs. */
     static byte[] filter() {
         final boolean arm = System.getProperty("os.arch").equals("aarch64");
         final ByteBuffer program = ByteBuffer.allocate(4_096).order(ByteOrder.LITTLE_ENDIAN);

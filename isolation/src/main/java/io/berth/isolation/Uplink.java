@@ -10,13 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * The program that turns the router's packets into sockets of the host: slirp4netns, else pasta.
- */
+/** The user-mode network stack that connects the router to the host: slirp4netns or pasta. */
 final class Uplink implements AutoCloseable {
     static final String DEVICE = "uplink";
 
-    /** Names the program, so that tests reach both on one host. */
+    /** The system property that selects the program, so that tests can cover both on one host. */
     static final String PROPERTY = "io.berth.isolation.uplink";
 
     private static final String SLIRP = "slirp4netns";
@@ -35,15 +33,14 @@ final class Uplink implements AutoCloseable {
     private boolean closed;
 
     /**
-     * @param withIpv6 a device of the host that has it.
+     * @param withIpv6 a host interface that has IPv6, if any.
      */
     Uplink(final long router, final Optional<String> withIpv6, final Path directory)
             throws IOException {
         pidFile = PidFile.in(directory);
 
         if (GuestUser.WORKER_IS_ROOT) {
-            // The sandbox of slirp4netns unmounts what it inherits. Shared mounts would go on the
-            // host, too.
+            // slirp4netns unmounts inherited mounts, which would propagate to the host if shared.
             command.add(Programs.require("unshare", "util-linux"));
             add("--mount --propagation private");
         }
@@ -56,21 +53,21 @@ final class Uplink implements AutoCloseable {
         } else {
             add(
                     "--foreground --quiet --no-dhcp --no-dhcpv6 --no-ra -t none -u none -T none -U none");
-            // Told all that it would copy from the host, it needs no default route there.
+            // With all settings given explicitly, pasta needs no default route on the host.
             add("--interface " + withIpv6.orElse("lo") + " --mac-addr 02:00:00:00:00:03");
             add("-a " + Family.IPV4.outer + " -n 24 -g " + Family.IPV4.host);
             add(
                     withIpv6.isPresent()
                             ? "-a " + Family.IPV6.outer + " -g " + Family.IPV6.host
                             : "--ipv4-only");
-            // As nobody it could not enter root's namespaces. It gives up its capabilities anyway.
+            // As user nobody, pasta could not enter root's namespaces. It still drops capabilities.
             addForRoot("--runas 0");
             add("--dns-forward " + Family.NAME_SERVER + " --ns-ifname " + DEVICE + " " + router);
         }
         start();
     }
 
-    /** Lines for ip(8). The device outlives the program, so that another can take its place. */
+    /** Returns ip(8) commands that create the tap device, which survives a program restart. */
     static String deviceScript(final List<Family> families) {
         final StringBuilder script =
                 new StringBuilder(
@@ -107,7 +104,7 @@ final class Uplink implements AutoCloseable {
         return ProcFiles.stat(ProcFiles.PROC.resolve(Long.toString(process.pid()))).ownNs();
     }
 
-    /** Empty if there is nothing better. */
+    /** Returns advice to install a better program, or "" if slirp4netns is in use. */
     String remedy() {
         return name.equals(SLIRP)
                 ? ""
@@ -116,11 +113,11 @@ final class Uplink implements AutoCloseable {
 
     void requireRunning() throws IOException {
         if (!process.isAlive()) {
-            throw new IOException(name + " has ended: " + Programs.said(process.getInputStream()));
+            throw new IOException(name + " has exited: " + Programs.said(process.getInputStream()));
         }
     }
 
-    /** Starts it again a second after each end. */
+    /** Restarts the program one second after each exit. */
     void keepRunning() {
         final Thread keeper = new Thread(this::keep, "berth-uplink");
         keeper.setDaemon(true);
@@ -132,7 +129,7 @@ final class Uplink implements AutoCloseable {
             try (InputStream complaints = process.getInputStream()) {
                 complaints.transferTo(OutputStream.nullOutputStream());
             } catch (final IOException ignored) {
-                // It was ended.
+                // The program was killed.
             }
             process.onExit().join();
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
@@ -145,7 +142,7 @@ final class Uplink implements AutoCloseable {
                 start();
             }
         } catch (final IOException ignored) {
-            // Tried again in a second.
+            // The caller retries in a second.
         }
         return !closed;
     }

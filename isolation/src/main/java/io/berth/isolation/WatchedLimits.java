@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Limits on a host without cgroups: a lower priority, and memory that is looked at in /proc. */
+/** Limits on a host without cgroups: a lower priority, and memory usage polled from /proc. */
 final class WatchedLimits implements Limits {
     private static final long INTERVAL_MS = 200;
     private static final int INTERVALS_WHILE_IDLE = 10;
@@ -63,7 +63,7 @@ final class WatchedLimits implements Limits {
         return bytes(process.resolve("status"), "Rss");
     }
 
-    /** Costs more, but counts once what forked processes share. */
+    /** Returns the PSS, which is slower to read than the RSS but counts shared pages only once. */
     private static long proportional(final Path process) {
         final long bytes = bytes(process.resolve("smaps_rollup"), "Pss_");
         return bytes > 0 ? bytes : resident(process);
@@ -93,6 +93,6 @@ final class WatchedLimits implements Limits {
 
     @Override
     public void remove() {
-        // Nothing was made.
+        // There is nothing to remove.
     }
 }

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The directory of one launcher, which names all that the launcher has made. One script removes
- * that: it waits beside the worker for its end, and a successor runs it if it was killed, too.
+ * A launcher's directory, which records every resource that the launcher has created. A sweeper
+ * script waits for the worker to exit and then removes them. If the sweeper was killed too, the
+ * next worker process runs it.
  */
 final class Workspace implements AutoCloseable {
     private static final String PREFIX = "berth-sandboxes-";
@@ -28,7 +29,7 @@ final class Workspace implements AutoCloseable {
     private final Process sweeper;
 
     /**
-     * @param ownCgroups in each of them the launcher may make a child of this workspace's name.
+     * @param ownCgroups cgroups in which the launcher may create a child named like this workspace.
      */
     Workspace(final Path parent, final Collection<Path> ownCgroups) throws IOException {
         Files.createDirectories(parent);
@@ -52,7 +53,7 @@ final class Workspace implements AutoCloseable {
         return Files.createDirectory(directory.resolve(name));
     }
 
-    /** Sweeps the workspaces of workers that have ended. */
+    /** Cleans up the workspaces of workers that have exited. */
     static void sweepAbandoned(final Path parent) throws IOException {
         for (final Path directory : KernelFiles.list(parent)) {
             if (directory.getFileName().toString().startsWith(PREFIX)
@@ -68,7 +69,7 @@ final class Workspace implements AutoCloseable {
         }
     }
 
-    /** Another user's directory must not tell whom to kill. */
+    /** Checks the owner, since another user's PID files must not decide what gets killed. */
     private static boolean isOurs(final Path directory) throws IOException {
         try {
             return Files.getAttribute(directory, "unix:uid", LinkOption.NOFOLLOW_LINKS)
@@ -103,7 +104,7 @@ final class Workspace implements AutoCloseable {
         Programs.awaitExit(sweeper, TimeUnit.SECONDS.toMillis(Programs.PATIENCE_SECONDS));
     }
 
-    /** Removes a directory, however deep and locked a function has left it. */
+    /** Removes a directory tree, whatever depth and permissions a function has left it with. */
     static void remove(final Path part) throws IOException {
         try {
             for (final Path entry : KernelFiles.list(part)) {
@@ -125,7 +126,7 @@ final class Workspace implements AutoCloseable {
         return directory;
     }
 
-    /** Unique on the host. */
+    /** Returns the workspace's name, which is unique on the host. */
     String name() {
         return directory.getFileName().toString();
     }
@@ -138,7 +139,7 @@ final class Workspace implements AutoCloseable {
                 finish(startSweeper(directory));
             }
         } catch (final IOException ignored) {
-            // Left to the successor.
+            // The next worker process removes the directory.
         }
     }
 }

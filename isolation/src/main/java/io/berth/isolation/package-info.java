@@ -1,5 +1,5 @@
 /**
- * Starts the processes of functions apart from the worker and from each other. Begin with {@link
- * io.berth.isolation.Launcher}; docs/isolation.md says what a function can see and use.
+ * Runs function processes isolated from the worker and from each other. Start reading at {@link
+ * io.berth.isolation.Launcher}; docs/isolation.md describes what a function can see and use.
  */
 package io.berth.isolation;
