@@ -114,7 +114,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
 
     synchronized Launcher launcher() throws IOException {
         if (isClosed) {
-            throw new IOException("the worker is ending");
+            throw new IOException("the worker is shutting down");
         }
         if (launcher == null) {
             // Probe first: a full disk could make 'auto' settle on weaker isolation permanently.

@@ -121,9 +121,9 @@ public record ProcessSettings(
                 all = more;
             } else {
                 warnings.accept(
-                        "berth.worker.labels leaves no room for "
+                        "berth.worker.labels has reached the limit: cannot add "
                                 + runtime.label()
-                                + ", so no such function runs here");
+                                + ", so functions of that runtime do not run here");
             }
         }
         return all;

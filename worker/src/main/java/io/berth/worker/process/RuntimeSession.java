@@ -37,13 +37,13 @@ final class RuntimeSession {
     /** How long a result waits for a runtime that keeps working after it has responded. */
     private static final long RESULT_GRACE_NS = 20 * MS;
 
-    /** How long an error waits for the runtime to log it or exit, so no new call runs into that. */
+    /** How long an error is held while the runtime may log it or exit, so no new call hits that. */
     private static final long ERROR_GRACE_NS = 1_000 * MS;
 
     /** Time allowed for a handler's {@code close()}; well below the timeout for a stuck stop. */
     private static final long CLOSE_GRACE_MS = 500;
 
-    /** A start that is stopped sooner than this was merely not needed, and is not called slow. */
+    /** A sandbox that is stopped during its start is reported as slow only after this time. */
     static final long SLOW_START_NS = 2_000 * MS;
 
     /** Tolerance for detecting a timeout: the protocol reads the clock just before the run. */
@@ -213,9 +213,7 @@ final class RuntimeSession {
         notices.stopped(spec.id(), last);
     }
 
-    /**
-     * The failure is final only if the function caused it: another worker's host may be healthy.
-     */
+    /** Fails the start; as final only if the function, rather than this host, is the cause. */
     private void endedBeforeReady(final GuestEnd end, final String text) {
         final CompletableFuture<String> verdict = hostFault.apply(end);
         if (isStopping || verdict.isDone()) {

@@ -90,7 +90,7 @@ final class Runtimes {
         if (runtime == FunctionRuntime.JAVA
                 && HandlerClass.isMissing(code.directory(), className)) {
             throw new NoEntryPoint(
-                    "the code has no class " + className + " at its top, in *.jar or in lib/*.jar");
+                    "the code has no class " + className + " in its root, *.jar or lib/*.jar");
         }
         final Installed known = installed.get(runtime);
         final Installed own = isIntact(known) ? known : install(runtime);
@@ -239,7 +239,7 @@ final class Runtimes {
     /** Detects common bootstrap mistakes, for which the kernel or shell gives misleading errors. */
     private static void checkBootstrap(final Path file) throws IOException, NoEntryPoint {
         if (!Files.isRegularFile(file)) {
-            throw new NoEntryPoint("the code has no file 'bootstrap' at its top");
+            throw new NoEntryPoint("the code has no file 'bootstrap' in its root");
         }
         try (InputStream content = Files.newInputStream(file)) {
             final String start = new String(content.readNBytes(256), ISO_8859_1);
@@ -249,7 +249,7 @@ final class Runtimes {
             }
             if (start.matches("(?s)#![^\n]*\r.*")) {
                 throw new NoEntryPoint(
-                        "'bootstrap' has the line ends of Windows (CRLF): save it with LF");
+                        "'bootstrap' has Windows line endings (CRLF): save it with LF");
             }
             if (start.matches("(?s)(MZ|\\xCF\\xFA\\xED\\xFE).*")
                     && System.getProperty("os.name").equals("Linux")) {

@@ -29,7 +29,7 @@ final class SandboxDirectory {
         return settings.directory().resolve(GUESTS);
     }
 
-    /** Whether an earlier worker has launched a sandbox in this directory. */
+    /** Returns whether an earlier worker process has launched a sandbox in this directory. */
     boolean wasUsed() {
         return Files.isDirectory(guests());
     }

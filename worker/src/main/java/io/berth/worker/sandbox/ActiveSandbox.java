@@ -1,22 +1,22 @@
 package io.berth.worker.sandbox;
 
 /**
- * A sandbox that works on other threads than the worker's. The worker's thread calls these methods,
- * which never wait; the answers go to a {@link NoticeQueue}.
+ * A sandbox that runs on its own threads. The worker's thread calls these methods, which never
+ * block; outcomes are reported to a {@link NoticeQueue}.
  */
 public interface ActiveSandbox {
     /** Starts sandboxes of one kind. */
     interface Starter {
-        /** Begins the start. The sandbox closes its log. */
+        /** Starts a sandbox asynchronously. The sandbox must close {@code output}. */
         ActiveSandbox start(SandboxSpec spec, NoticeQueue notices, RunLog output);
     }
 
-    /** Only after it has said that it has started, and for a slot that is free. */
+    /** Starts a run. The sandbox must have reported its start, and the run's slot must be free. */
     void run(Run run);
 
-    /** Asks a run to end, which may have ended already. */
+    /** Interrupts a run, which may have finished already. */
     void interrupt(Run run);
 
-    /** Is answered in any case, also after a start that has failed. */
+    /** Stops the sandbox. The stop is always reported, even after a failed start. */
     void stop();
 }

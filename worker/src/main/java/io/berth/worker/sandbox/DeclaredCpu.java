@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The CPU time that a synthetic sandbox stands for. Its function declares the millicores of a call
- * in its code, and the meter reads this in place of a measurement. No CPU is used, and no run is
- * slowed down. It is thread safe.
+ * The simulated CPU time of a synthetic sandbox. The function's code string declares the millicores
+ * of a call, and the meter reads this in place of a measurement. No CPU is actually used, and no
+ * run is slowed down. Thread safe.
  */
 public final class DeclaredCpu implements Metered {
     private static final String KEY = "millicores=";
@@ -28,12 +28,12 @@ public final class DeclaredCpu implements Metered {
         this.millicores = millicores;
     }
 
-    /** The code of a synthetic function whose calls stand for 1 to 9,999 millicores. */
+    /** Returns the code string of a synthetic function that declares 1 to 9,999 millicores. */
     public static String code(final int millicores) {
         return KEY + millicores;
     }
 
-    /** Returns null if the code declares nothing. */
+    /** Returns null if the code string declares no CPU use. */
     static DeclaredCpu of(final String code, final NanoClock clock) {
         final Matcher declaration = DECLARATION.matcher(code);
         return declaration.matches()
@@ -41,7 +41,7 @@ public final class DeclaredCpu implements Metered {
                 : null;
     }
 
-    /** A run has begun (1) or ended (-1). */
+    /** Adjusts the number of active runs: 1 when a run starts, -1 when it finishes. */
     synchronized void runsChanged(final int by) {
         count();
         running += by;

@@ -4,8 +4,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 
 /**
- * Classes of one function, apart from those of the worker and of other functions: it sees its jar,
- * the JDK, and the package that functions are written against.
+ * Loads one function's classes, isolated from the worker and from other functions. The function
+ * sees only its jar, the JDK and the function API package.
  */
 final class FunctionClassLoader extends URLClassLoader {
     private static final String FUNCTION_PACKAGE = "io.berth.worker.function.";

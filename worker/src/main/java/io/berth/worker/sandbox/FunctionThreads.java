@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The threads of one sandbox: its own and those that its function starts, which belong to the group
- * of whoever starts them. So it can be said whose a thread is. Threads of a pool that all share,
- * and virtual ones, belong to nobody.
+ * The thread group of one in-process sandbox. Threads that the function starts inherit the group,
+ * which identifies their sandbox. Virtual threads and those of shared pools belong to no sandbox.
  */
 final class FunctionThreads extends ThreadGroup {
     private static final int MOST = 64;
@@ -36,16 +35,12 @@ final class FunctionThreads extends ThreadGroup {
         output = newOutput;
     }
 
-    /**
-     * @return where the function prints to, null: nowhere of its own.
-     */
+    /** Returns the log for the function's output, or null if it has none. */
     SandboxLog output() {
         return output;
     }
 
-    /**
-     * @return the sandbox that a thread belongs to, null: to none.
-     */
+    /** Returns the group of the sandbox that owns the thread, or null. */
     static FunctionThreads of(final Thread thread) {
         ThreadGroup group = thread.getThreadGroup();
         while (group != null && !(group instanceof FunctionThreads)) {
@@ -54,9 +49,7 @@ final class FunctionThreads extends ThreadGroup {
         return (FunctionThreads) group;
     }
 
-    /**
-     * @return threads of functions that have called {@link System#exit} and wait there for the end.
-     */
+    /** Returns the function threads that are blocked in {@link System#exit}. */
     static List<Thread> exiting() {
         final List<Thread> threads = new ArrayList<>();
         for (final Map.Entry<Thread, StackTraceElement[]> entry :
@@ -75,7 +68,7 @@ final class FunctionThreads extends ThreadGroup {
         return threads;
     }
 
-    /** Asks what the function left running to end; nothing can make it. */
+    /** Interrupts the threads that the function left running. They cannot be forced to stop. */
     void endLeftOver() {
         final Thread[] threads = new Thread[MOST];
         final int count = enumerate(threads);

@@ -10,19 +10,18 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Where a handler is: {@code path.jar#com.example.MyHandler}, as a rule with the content of the jar
- * that the version was made of.
+ * The location of an in-process handler, written as {@code path.jar#com.example.MyHandler}.
  *
- * @param jar path as written.
- * @param className name of the class that implements {@link FunctionHandler}.
- * @param content see {@link CodeContent}; empty: whatever the jar holds.
+ * @param jar the jar's path as written.
+ * @param className the class that implements {@link FunctionHandler}.
+ * @param content the jar's expected {@link CodeContent} digest, or empty to accept any.
  */
 record HandlerCode(String jar, String className, String content) {
-    /** To read each jar once, not at each start of a sandbox. */
+    /** Caches each jar's digest, so that the jar is not read at every sandbox start. */
     private static final Map<Path, Known> CONTENTS = new ConcurrentHashMap<>();
 
     /**
-     * @throws IllegalArgumentException with one line that says what is wrong.
+     * @throws IllegalArgumentException if the code string is malformed.
      */
     static HandlerCode parse(final String code) {
         final String bare = CodeContent.without(code);
@@ -36,7 +35,7 @@ record HandlerCode(String jar, String className, String content) {
     }
 
     /**
-     * @param directory against which a relative path counts.
+     * @param directory the base directory for a relative jar path.
      */
     FunctionClassLoader openLoader(final Path directory) throws Exception {
         final Path path = directory.resolve(jar);
@@ -47,8 +46,8 @@ record HandlerCode(String jar, String className, String content) {
             throw new IllegalArgumentException(
                     "jar "
                             + path
-                            + " has changed since this version was made of it: 'berth functions"
-                            + " create' makes a new one");
+                            + " has changed since this version was deployed: run 'berth functions"
+                            + " create' to deploy it again");
         }
         return new FunctionClassLoader(path.toUri().toURL());
     }
@@ -73,6 +72,6 @@ record HandlerCode(String jar, String className, String content) {
         return (FunctionHandler) type.getDeclaredConstructor().newInstance();
     }
 
-    /** What a jar held when it looked so. */
+    /** A jar's digest, valid while its modification time, size and file key match the stamp. */
     private record Known(String stamp, String content) {}
 }

@@ -4,7 +4,7 @@ import io.berth.worker.function.InvocationContext;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A run as a handler sees it, which may keep it for longer than the run. */
+/** The context of one run of an in-process handler, which may retain it after the run. */
 final class HandlerContext implements InvocationContext {
     private final SandboxSpec spec;
     private final Run run;
@@ -18,7 +18,7 @@ final class HandlerContext implements InvocationContext {
         this.notices = notices;
     }
 
-    /** Under a booking the next run has the same token: nothing of this one may reach it. */
+    /** Invalidates this context, so it cannot affect the next run under the same booking token. */
     synchronized void end() {
         isOver = true;
     }

@@ -6,21 +6,21 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** Writes to the log of the handler whose thread prints. */
+/** Routes printed output to the log of the in-process function that owns the current thread. */
 public final class HandlerOutput extends OutputStream {
-    /** Of threads that are no function's alone: of a shared pool, or virtual. */
+    /** The log for threads that belong to no function: virtual threads and shared pools. */
     private final SandboxLog shared;
 
     private HandlerOutput(final FunctionLogs logs) {
         shared = logs.open("shared-threads", 0);
     }
 
-    /** For {@link System#setOut} and {@link System#setErr}. */
+    /** Returns the stream to pass to {@link System#setOut} and {@link System#setErr}. */
     public static PrintStream stream(final FunctionLogs logs) {
         return new PrintStream(new HandlerOutput(logs), true, StandardCharsets.UTF_8) {
             @Override
             public void close() {
-                flush(); // one function must not silence the others
+                flush(); // the stream is shared, so no function may close it
             }
         };
     }

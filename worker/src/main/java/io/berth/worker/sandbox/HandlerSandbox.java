@@ -19,9 +19,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A Java function in a class loader of its own, with a thread for each slot. Commands come from the
- * worker's thread; everything of the function, loading and closing too, happens on the sandbox's
- * threads, so that a function can hold up nothing else.
+ * An in-process Java function with its own class loader and a thread per slot. Commands come from
+ * the worker's thread. All function code, including loading and closing, runs on the sandbox's
+ * threads, so that a function cannot block the worker.
  */
 final class HandlerSandbox implements ActiveSandbox, Metered {
     private static final int MAX_ERROR_BYTES = 4_096;
@@ -29,7 +29,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
             "the function called System.exit, which ended its worker".getBytes(UTF_8);
     private static final byte[] INTERRUPTED = "interrupted".getBytes(UTF_8);
 
-    /** A caller nearby that calls again at once is back within this. */
+    /** How long a slot spins for its next run: enough for a nearby caller's back-to-back call. */
     private static final long SPIN_NS = 100_000;
 
     private final SandboxSpec spec;
@@ -41,10 +41,10 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
     private final JvmThreads cpuOfThreads;
     private final CpuAccount cpu;
 
-    /** The thread of the first also loads and closes the function. */
+    /** The first slot's thread also loads and closes the function. */
     private final Slot[] slots;
 
-    /** Runs that end with the sandbox. */
+    /** Finished runs that are reported together with the sandbox's stop. */
     private final List<Run> lastRuns = new CopyOnWriteArrayList<>();
 
     private FunctionHandler handler;
@@ -93,7 +93,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         if (slot.running == run) {
             slot.thread.interrupt();
         } else {
-            slot.interrupted = run; // not begun here, or over
+            slot.interrupted = run; // the run has not started yet, or has finished
         }
     }
 
@@ -162,12 +162,12 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         notices.stopped(spec.id(), lastRuns);
     }
 
-    /** From any thread: one of the function's has called {@link System#exit}. */
+    /** Handles a call of {@link System#exit} by one of the function's threads. Thread safe. */
     synchronized void exited(final Thread caller) {
         log.accept("function " + spec.name() + " called System.exit, which stops this worker");
         for (final Slot slot : slots) {
             if (slot.thread != caller) {
-                continue; // its run may go on
+                continue; // runs in other slots may continue
             }
             if (!started) {
                 startFailed(
@@ -175,7 +175,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
                                 spec, false, "the function called System.exit while it started"));
                 return;
             }
-            stop(); // that thread never comes back from there
+            stop(); // the calling thread never returns from System.exit
             notices.stopped(
                     spec.id(),
                     slot.running == null
@@ -217,7 +217,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         } catch (final Throwable problem) {
             log.accept("jar of " + spec.name() + " did not close: " + describe(problem));
         }
-        // JDK 17 keeps a thread group for ever, and with it this.
+        // JDK 17 retains the thread group, and so this object, forever: drop the references.
         handler = null;
         for (final Slot slot : slots) {
             slot.thread.setContextClassLoader(null);
@@ -232,7 +232,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
             return message == null
                     ? problem.getClass().getName()
                     : problem.getClass().getName() + ": " + message;
-        } catch (final Throwable ignored) { // getMessage is the function's code
+        } catch (final Throwable ignored) { // the function may override getMessage
             return problem.getClass().getName();
         }
     }
@@ -242,7 +242,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
             final StringWriter trace = new StringWriter();
             problem.printStackTrace(new PrintWriter(trace));
             return trace.toString();
-        } catch (final Throwable ignored) { // that is the function's code, too
+        } catch (final Throwable ignored) { // the function may override printStackTrace
             return problem.getClass().getName();
         }
     }
@@ -252,17 +252,17 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         return text.length <= MAX_ERROR_BYTES ? text : Arrays.copyOf(text, MAX_ERROR_BYTES);
     }
 
-    /** One run at a time, on a thread of its own. */
+    /** Executes one run at a time on a dedicated thread. */
     private final class Slot {
         private final Thread thread;
         private final AdaptiveSpin spin = new AdaptiveSpin(SPIN_NS);
 
-        /** Was not taken yet. */
+        /** The run that this slot's thread has yet to pick up, or null. */
         private volatile Run next;
 
         private final BooleanSupplier hasNext = () -> next != null;
 
-        // guarded by the sandbox: an interrupt must not hit the run after the one it is meant for
+        // guarded by the sandbox's lock, so that an interrupt cannot hit the following run
         private Run running;
         private Run interrupted;
 
@@ -272,7 +272,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
                     index == 0
                             ? new Thread(threads, HandlerSandbox.this::live, name)
                             : new Thread(threads, this::measureAndServe, name + "-" + index);
-            thread.setDaemon(true); // a stuck one must not keep the process
+            thread.setDaemon(true); // a stuck thread must not prevent JVM exit
         }
 
         private void measureAndServe() {
@@ -284,7 +284,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
             while (!isStopping()) {
                 final Run run = await();
                 if (run == null) {
-                    continue; // interrupted: to stop, or late, as its run has ended
+                    continue; // interrupted by a stop, or too late for a finished run
                 }
                 if (begin(run)) {
                     handle(run);
@@ -299,12 +299,12 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
                 try {
                     thread.join();
                 } catch (final InterruptedException ignored) {
-                    // Says to stop, which this is part of.
+                    // The interrupt requests a stop, which is already under way.
                 }
             }
         }
 
-        /** Waits for a run. @return null: the thread was interrupted. */
+        /** Waits for a run. Returns null if the thread was interrupted. */
         private Run await() {
             spin.until(hasNext);
             while (!Thread.interrupted()) {
@@ -319,8 +319,8 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         }
 
         /**
-         * A process can stand still between the worker's hand-over and this: what is past its time
-         * limit by now must not run, as its slot may be another's.
+         * Marks the run as started unless it was interrupted or has timed out. The process may have
+         * paused since the handover, and the slot of a timed-out run may have been reassigned.
          */
         private boolean begin(final Run run) {
             synchronized (HandlerSandbox.this) {
@@ -347,7 +347,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
             synchronized (HandlerSandbox.this) {
                 running = null;
                 if (!stopping) {
-                    Thread.interrupted(); // meant for the run that has ended
+                    Thread.interrupted(); // clears an interrupt meant for the finished run
                 }
             }
             context.end();
@@ -360,7 +360,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
                     result,
                     thrown == null ? "" : thrown.getClass().getName(),
                     output.end(run, 0));
-            if (isOutOfMemory) { // what the function holds goes with its sandbox only
+            if (isOutOfMemory) { // only stopping the sandbox frees the function's memory
                 log.accept("function " + spec.name() + " ran out of memory; stopping its sandbox");
                 lastRuns.add(run);
                 stop();

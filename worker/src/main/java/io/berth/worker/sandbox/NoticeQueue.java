@@ -9,24 +9,23 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
- * Brings what sandboxes say, from any thread, to the worker's thread, and wakes that where it waits
- * for something to do: a result would else lie here until it wakes by itself. As many wait as
- * sandboxes can say at a time.
+ * Passes sandbox events from any thread to the worker's thread, and wakes that thread so that
+ * results are not delayed. Its size is bounded only by the number of sandboxes and runs.
  */
 public final class NoticeQueue {
-    /** May be added again once its delivery has begun. */
+    /** A queued event. It may be added again once its delivery has started. */
     abstract static class Notice {
         private Notice older;
 
         /**
-         * @param gone told of a sandbox that is no more, before the listener is.
+         * @param gone receives the ID of a sandbox that has stopped, before the listener does.
          */
         abstract void deliver(long nowNs, SandboxListener listener, LongConsumer gone);
     }
 
     private static final int MAX_PROBLEMS = 16;
 
-    /** Those that were not handed over, linked from here. */
+    /** The head of the linked list of undelivered notices, newest first. */
     private final AtomicReference<Notice> newest = new AtomicReference<>();
 
     private final ConcurrentLinkedQueue<StartProblem> problems = new ConcurrentLinkedQueue<>();
@@ -34,8 +33,8 @@ public final class NoticeQueue {
     private final Consumer<String> log;
 
     /**
-     * @param taker wakes the thread that drains.
-     * @param log hears of each failed start.
+     * @param taker wakes the thread that drains this queue.
+     * @param log receives a line for each failed start.
      */
     NoticeQueue(final Runnable taker, final Consumer<String> log) {
         this.taker = taker;
@@ -59,7 +58,7 @@ public final class NoticeQueue {
                 });
     }
 
-    /** Why a sandbox did not start, also of one that ends as stopped. */
+    /** Reports why a sandbox did not start, even if the sandbox is then reported as stopped. */
     public void problem(final SandboxSpec sandbox, final StartProblem problem) {
         log.accept(sandbox + " did not start: " + problem.text());
         if (problems.size() < MAX_PROBLEMS) {
@@ -86,7 +85,7 @@ public final class NoticeQueue {
         stopped(sandboxId, List.of());
     }
 
-    /** Runs have ended with their sandbox: one notice, so that no run begins in between. */
+    /** Reports a stop and the last runs in one notice, so that no run starts in between. */
     public void stopped(final long sandboxId, final List<Run> lastRuns) {
         add(
                 new Notice() {
@@ -102,13 +101,13 @@ public final class NoticeQueue {
                 });
     }
 
-    /** After {@link Run#end}. */
+    /** Reports a finished run. Must be called after {@link Run#end}. */
     public void runEnded(final Run run) {
         add(run);
     }
 
     /**
-     * @param taker returns whether it took it; what it did not take comes again.
+     * @param taker returns whether it accepted the problem; otherwise it is offered again later.
      */
     void drainProblems(final Predicate<StartProblem> taker) {
         while (!problems.isEmpty() && taker.test(problems.peek())) {
@@ -123,9 +122,7 @@ public final class NoticeQueue {
         taker.run();
     }
 
-    /**
-     * @return the oldest of what is there, each linked to the next by {@link Notice#older}.
-     */
+    /** Removes all notices and returns the oldest, with the links reversed to run oldest first. */
     private Notice takeAll() {
         Notice first = null;
         Notice notice = newest.get() == null ? null : newest.getAndSet(null);
@@ -139,10 +136,9 @@ public final class NoticeQueue {
     }
 
     /**
-     * On the worker's thread.
+     * Delivers all queued notices and returns their number. Worker thread only.
      *
-     * @param gone told of each sandbox that is no more, before the listener is.
-     * @return notices handed over.
+     * @param gone receives the ID of each sandbox that has stopped, before the listener does.
      */
     int drain(final long nowNs, final SandboxListener listener, final LongConsumer gone) {
         int count = 0;

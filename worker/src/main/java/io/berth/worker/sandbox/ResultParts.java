@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
- * A streamed result on its way to the worker's thread. What is written until that thread comes is
- * one part, so a million small writes are not a million notices. Thread safe.
+ * Buffers a streamed result for the worker's thread. All writes until that thread's next poll are
+ * merged into one part, so that small writes do not each cost a notice. Thread safe.
  */
 public final class ResultParts extends NoticeQueue.Notice {
     private final Run run;
@@ -38,12 +38,12 @@ public final class ResultParts extends NoticeQueue.Notice {
         return contentType;
     }
 
-    /** Whether the function is to be held back. */
+    /** Returns whether the buffer is full, so that the function must pause. */
     public synchronized boolean isFull() {
         return untaken >= PayloadLimits.WINDOW;
     }
 
-    /** Takes these bytes, full or not. */
+    /** Appends bytes without blocking, even if the buffer is full. */
     public synchronized void add(final byte[] bytes, final int offset, final int length) {
         if (length == 0) {
             return;
@@ -56,7 +56,7 @@ public final class ResultParts extends NoticeQueue.Notice {
         undelivered.write(bytes, offset, length);
     }
 
-    /** Takes these bytes as room for them comes. */
+    /** Appends bytes, blocking while the buffer is full. */
     synchronized void write(final byte[] bytes, final int offset, final int length)
             throws IOException {
         Objects.checkFromIndexSize(offset, length, bytes.length);
@@ -75,7 +75,7 @@ public final class ResultParts extends NoticeQueue.Notice {
             Thread.currentThread().interrupt();
         }
         if (Thread.currentThread().isInterrupted()) {
-            throw new InterruptedIOException("the invocation is to end");
+            throw new InterruptedIOException("the invocation was interrupted");
         }
         if (isClosed) {
             throw new IOException("the invocation has ended");

@@ -12,8 +12,8 @@ import io.berth.worker.protocol.SandboxListener;
 import java.util.function.LongConsumer;
 
 /**
- * One call in an {@link ActiveSandbox}. The worker's thread makes it; it belongs to the sandbox
- * until that hands it back with its result.
+ * One call in an {@link ActiveSandbox}. The worker's thread creates it, and the sandbox owns it
+ * until it reports the result.
  */
 public final class Run extends NoticeQueue.Notice implements LoggedCall {
     final long sandboxId;
@@ -27,7 +27,7 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     private String requestId;
     private byte[] payload;
 
-    /** Stands for a large payload. */
+    /** The borrowed buffer of a large payload, or null if {@link #payload} holds a copy. */
     private PayloadLoan loan;
 
     private volatile ResultParts parts;
@@ -48,7 +48,7 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
         payload = loan == null ? input.takePayload() : null;
     }
 
-    /** Runs under one booking share its invocation; a function is to tell them apart. */
+    /** Derives a distinct ID for each run of a booking, since they share one invocation ID. */
     private static long idOf(final RunDecoder run) {
         final boolean isFirst = !BookingMark.isBooking(run.payloadLength()) || run.sequence() == 1;
         return isFirst
@@ -71,7 +71,7 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
         return requestId.isEmpty() ? Long.toString(invocationId) : requestId;
     }
 
-    /** Names it otherwise than its caller did. */
+    /** Replaces the request ID that the caller supplied. */
     public void requestId(final String id) {
         requestId = id;
     }
@@ -89,19 +89,19 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
         return System.nanoTime() - begunNs;
     }
 
-    /** Until its time limit; 0 when that has passed. */
+    /** Returns the time left until the run's timeout, or 0 if it has passed. */
     public long remainingNs() {
         return Math.max(0, timeoutNs - elapsedNs());
     }
 
-    /** In place of {@link #takePayload}; null: it is a small one. */
+    /** Takes a large payload without copying. If this returns null, use {@link #takePayload}. */
     public PayloadLoan takeLoan() {
         final PayloadLoan taken = loan;
         loan = null;
         return taken;
     }
 
-    /** Once: an idle sandbox keeps no payload. */
+    /** Returns the payload, once only, so that an idle sandbox does not retain it. */
     public byte[] takePayload() {
         final byte[] taken = loan == null ? payload : loan.take();
         payload = null;
@@ -110,9 +110,9 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     }
 
     /**
-     * Begins a result that goes on in parts.
+     * Starts a streamed result.
      *
-     * @param onRoom hears on the worker's thread that parts that were full are so no longer.
+     * @param onRoom runs on the worker's thread when the stream's buffer is no longer full.
      */
     public ResultParts stream(
             final NoticeQueue notices, final String contentType, final Runnable onRoom) {
@@ -127,10 +127,10 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     }
 
     /**
-     * Sets how it has ended.
+     * Sets the run's outcome.
      *
-     * @param body the result, its last part, or the error; null: none.
-     * @param type content type of a result, or the type of an error; may be empty.
+     * @param body the result, its last part, or the error; may be null.
+     * @param type the result's content type or the error's type; may be empty.
      */
     public Run end(
             final boolean hasReturned, final byte[] body, final String type, final byte[] logTail) {

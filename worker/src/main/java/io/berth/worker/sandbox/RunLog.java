@@ -4,8 +4,8 @@ import io.berth.worker.logs.SandboxLog;
 import java.util.Locale;
 
 /**
- * The log of a sandbox with Lambda's lines START, END and REPORT around each run that wants its
- * tail. Other runs get none, so that a silent call writes nothing. Any thread.
+ * A sandbox's log, which adds Lambda's START, END and REPORT lines to runs whose caller requested
+ * the log tail. Other runs get no such lines, so a silent call writes nothing. Thread safe.
  */
 public final class RunLog implements AutoCloseable {
     static final byte[] NO_TAIL = {};
@@ -14,11 +14,11 @@ public final class RunLog implements AutoCloseable {
     private final SandboxLog sink;
     private final long commandedNs = System.nanoTime();
 
-    /** How long the start took, until the first run has ended. */
+    /** The duration of the sandbox's startup; reset to 0 when the first run finishes. */
     private volatile long initNs;
 
     /**
-     * @param sink null: nothing is kept.
+     * @param sink the log to write to, or null to discard output.
      */
     RunLog(final SandboxSpec spec, final SandboxLog sink) {
         this.spec = spec;
@@ -29,17 +29,17 @@ public final class RunLog implements AutoCloseable {
         return sink;
     }
 
-    /** The sandbox is ready for runs. */
+    /** Records the startup's duration when the sandbox becomes ready. */
     public void started() {
         initNs = System.nanoTime() - commandedNs;
     }
 
-    /** As {@link SandboxLog#write}. */
+    /** See {@link SandboxLog#write}. */
     public boolean write(final byte[] bytes, final int count) {
         return sink == null || sink.write(bytes, 0, count);
     }
 
-    /** As {@link SandboxLog#note}. */
+    /** See {@link SandboxLog#note}. */
     public void note(final Run run, final String text) {
         if (sink != null) {
             sink.note(run, text);
@@ -56,8 +56,9 @@ public final class RunLog implements AutoCloseable {
     }
 
     /**
-     * @param peakBytes most memory used, 0: not known.
-     * @return the tail; empty unless the run wants it.
+     * Finishes a run's log and returns its tail, which is empty unless the caller requested it.
+     *
+     * @param peakBytes the peak memory use, or 0 if unknown.
      */
     public byte[] end(final Run run, final long peakBytes) {
         if (run.wantsTail()) {

@@ -21,9 +21,9 @@ import java.util.function.Predicate;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
-/** Runs sandboxes of every kind. Methods are for the worker's thread where they say no other. */
+/** Runs sandboxes of every kind. Methods run on the worker's thread unless noted. */
 public final class SandboxHost implements SandboxRuntime {
-    /** A function that does next to nothing has answered within this. */
+    /** How long to spin for an in-process function's result: enough for a trivial function. */
     private static final long SPIN_NS = 50_000;
 
     private final SyntheticSandboxes synthetic;
@@ -46,23 +46,18 @@ public final class SandboxHost implements SandboxRuntime {
         }
     }
 
-    /**
-     * @param clock the worker's monotonic clock.
-     * @param codeDirectory against which relative paths of jars count.
-     * @param log takes one line about a function that misbehaves; called from any thread.
-     */
+    /** Creates a host without function logs or process sandboxes. */
     public SandboxHost(
             final NanoClock clock, final Path codeDirectory, final Consumer<String> log) {
         this(clock, codeDirectory, log, () -> {}, null, null);
     }
 
     /**
-     * @param clock the worker's monotonic clock.
-     * @param codeDirectory against which relative paths of jars count.
-     * @param log takes one line about a function that misbehaves; called from any thread.
-     * @param poller wakes the thread that polls, which may wait: a sandbox has something to say.
-     * @param logs take what functions print, null: it goes where the worker's own output goes.
-     * @param processes starts sandboxes of that kind, null: there are none here.
+     * @param codeDirectory the base directory for relative jar paths.
+     * @param log receives lines about misbehaving functions, from any thread.
+     * @param poller wakes the polling thread when a sandbox has an event.
+     * @param logs receives function output, or null to use the worker's output.
+     * @param processes starts process sandboxes, or null if this worker runs none.
      */
     public SandboxHost(
             final NanoClock clock,
@@ -81,16 +76,14 @@ public final class SandboxHost implements SandboxRuntime {
         this.processes = processes;
     }
 
-    /** Has the CPU time of the sandboxes that start from now on measured. */
+    /** Enables CPU measurement for the sandboxes that start from now on. */
     public void measureBy(final LoadMeter newMeter) {
         meter = newMeter;
     }
 
     /**
-     * From any thread while the process ends: says which functions have called {@link System#exit},
-     * and ends their runs.
-     *
-     * @return whether there are any.
+     * Logs the functions that have called {@link System#exit}, fails their runs, and returns
+     * whether there are any. Any thread may call this during JVM shutdown.
      */
     public static boolean haveFunctionsExited() {
         final List<Thread> callers = FunctionThreads.exiting();
@@ -99,10 +92,9 @@ public final class SandboxHost implements SandboxRuntime {
     }
 
     /**
-     * Returns the functions that may have filled the heap. These are the handlers that are running
-     * or, if there are none, all that have run in this JVM recently: an idle one can hold memory
-     * too. Without handlers, they are the functions in processes, whose payloads pass through the
-     * heap.
+     * Returns the functions that may have filled the heap: the running in-process functions, or
+     * else those loaded recently, since an idle function can hold memory too. If there are none,
+     * returns the process functions, whose payloads pass through the heap.
      */
     public List<String> runningFunctions() {
         final Set<String> running = new TreeSet<>();
@@ -127,7 +119,7 @@ public final class SandboxHost implements SandboxRuntime {
         }
     }
 
-    /** Tells the listener what sandboxes had to say since. @return how much that was. */
+    /** Delivers pending sandbox events to the listener, and returns their number. */
     public int poll(final long nowNs, final SandboxListener listener) {
         if (hasHandedOver) {
             hasHandedOver = false;
@@ -136,9 +128,7 @@ public final class SandboxHost implements SandboxRuntime {
         return synthetic.poll(nowNs, listener) + notices.drain(nowNs, listener, gone);
     }
 
-    /**
-     * @return time until something is due by itself, at most this; 0: it is already.
-     */
+    /** Returns the time until the next timer is due, from 0 to {@code mostNs}. */
     public long untilDueNs(final long nowNs, final long mostNs) {
         return synthetic.untilDueNs(nowNs, mostNs);
     }
@@ -168,7 +158,7 @@ public final class SandboxHost implements SandboxRuntime {
             if (sandbox instanceof Metered metered) {
                 watch(spec, metered);
             }
-        } catch (final Throwable problem) { // no thread to be had
+        } catch (final Throwable problem) { // for example, no thread could be created
             output.close();
             notices.startFailed(spec, StartProblem.of(spec, true, problem));
         }
@@ -181,8 +171,9 @@ public final class SandboxHost implements SandboxRuntime {
     }
 
     /**
-     * Why starts have failed since, for the balancer. @param taker returns whether it took it; what
-     * it did not take comes again.
+     * Offers the pending reasons for failed starts, to be sent to the balancer.
+     *
+     * @param taker returns whether it accepted the problem; otherwise it is offered again later.
      */
     public void startProblems(final Predicate<StartProblem> taker) {
         notices.drainProblems(taker);

@@ -3,10 +3,10 @@ package io.berth.worker.sandbox;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 
 /**
- * What a sandbox is to be, to keep for any thread.
+ * An immutable copy of a sandbox's start command.
  *
- * @param name of the function; of a published version {@code NAME:N}.
- * @param slots calls that it takes at once.
+ * @param name the function's name, or {@code NAME:N} for a published version.
+ * @param slots the number of concurrent calls that the sandbox accepts.
  */
 public record SandboxSpec(
         long id,
@@ -29,17 +29,17 @@ public record SandboxSpec(
                 command.code());
     }
 
-    /** The tenant of a function that runs in a process, whose code is {@code TENANT/DIGEST}. */
+    /** Returns the tenant of a process function, whose code string is {@code TENANT/DIGEST}. */
     public String tenant() {
         return code.substring(0, code.lastIndexOf('/'));
     }
 
-    /** The name without a published version. */
+    /** Returns the function's name without a version suffix. */
     public String bareName() {
         return isPublished() ? name.substring(0, name.lastIndexOf(':')) : name;
     }
 
-    /** As Lambda has it: the number of a published version, or {@code $LATEST}. */
+    /** Returns Lambda's qualifier: the number of a published version, or {@code $LATEST}. */
     public String qualifier() {
         return isPublished() ? name.substring(name.lastIndexOf(':') + 1) : "$LATEST";
     }

@@ -7,16 +7,16 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.stream.Collectors;
 
 /**
- * Why a sandbox did not start.
+ * The reason why a sandbox did not start.
  *
- * @param isFinal whether it can't mend itself: the code is not there, or is no function.
- * @param text one line for people.
+ * @param isFinal whether a retry cannot help, as when the code is missing or is not a function.
+ * @param text a readable one-line description.
  */
 public record StartProblem(long functionId, int functionVersion, boolean isFinal, String text) {
-    /** A message has 512 bytes for this and the name of the worker. */
+    /** The text's size limit, since it shares 512 bytes of a message with the worker's name. */
     private static final int MAX_BYTES = 430;
 
-    /** With any text, which becomes one line that a terminal can show. */
+    /** Creates a problem from any text, which is reduced to one printable line. */
     public static StartProblem of(
             final SandboxSpec sandbox, final boolean isFinal, final String text) {
         return new StartProblem(
@@ -24,8 +24,7 @@ public record StartProblem(long functionId, int functionVersion, boolean isFinal
     }
 
     /**
-     * @param isLoaded whether the function was there, so that what it does may go well another
-     *     time.
+     * @param isLoaded whether the function's code was loaded, so that a retry may succeed.
      */
     static StartProblem of(
             final SandboxSpec sandbox, final boolean isLoaded, final Throwable problem) {

@@ -4,25 +4,25 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 
 /**
- * What a synthetic sandbox is asked to do. Three forms:
+ * The payload of a synthetic function, which sets its run time. There are three forms:
  *
  * <ul>
  *   <li>8 bytes, little-endian: run time in nanoseconds, below 2^61;
  *   <li>text: run time in microseconds as 1 to 12 decimal digits, then optionally {@code ,fail};
- *   <li>24 bytes or more: the run time as in the first form, {@link #ECHO} in ASCII, then whatever
- *       the caller likes. Its result is the whole payload.
+ *   <li>24 bytes or more: the run time as in the first form, {@link #ECHO} in ASCII, then any
+ *       bytes. The result is the whole payload.
  * </ul>
  *
- * An empty payload runs for no time. Anything else is a function error.
+ * An empty payload returns immediately. Anything else is a function error.
  */
 public final class SyntheticPayload {
-    /** Not a payload that a synthetic sandbox understands. */
+    /** The run time returned for a malformed payload. */
     public static final long NOT_UNDERSTOOD = -1;
 
-    /** Stands behind the run time where the result is to be the payload itself. */
+    /** The marker after the run time that requests the payload back as the result. */
     public static final String ECHO = "echo me!";
 
-    /** Shortest payload that is sent back. */
+    /** The minimum length of a payload that is echoed. */
     public static final int MIN_ECHO_LENGTH = 24;
 
     private static final int BINARY_LENGTH = Long.BYTES;
@@ -33,9 +33,7 @@ public final class SyntheticPayload {
 
     private SyntheticPayload() {}
 
-    /**
-     * @return run time in nanoseconds, or {@link #NOT_UNDERSTOOD}.
-     */
+    /** Returns the run time in nanoseconds, or {@link #NOT_UNDERSTOOD}. */
     public static long runTimeNs(final DirectBuffer payload, final int offset, final int length) {
         if (length == 0) {
             return 0;
@@ -61,9 +59,7 @@ public final class SyntheticPayload {
         return micros * 1_000;
     }
 
-    /**
-     * @return whether the result is to be the payload itself.
-     */
+    /** Returns whether the payload asks to be echoed as the result. */
     public static boolean echoes(final DirectBuffer payload, final int offset, final int length) {
         if (length < MIN_ECHO_LENGTH) {
             return false;
@@ -76,9 +72,7 @@ public final class SyntheticPayload {
         return true;
     }
 
-    /**
-     * @return whether the run is to end with a function error.
-     */
+    /** Returns whether the payload asks for a function error. */
     public static boolean fails(final DirectBuffer payload, final int offset, final int length) {
         if (length <= FAIL.length || echoes(payload, offset, length)) {
             return false;
@@ -91,9 +85,7 @@ public final class SyntheticPayload {
         return true;
     }
 
-    /**
-     * @return the text form.
-     */
+    /** Encodes a payload in the text form. */
     public static byte[] encode(final long runTimeMicros, final boolean fail) {
         return (runTimeMicros + (fail ? ",fail" : "")).getBytes(StandardCharsets.US_ASCII);
     }

@@ -10,9 +10,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Sandboxes that hold their slots for the time that the payload says, after a start-up time that
- * the start command says: timers on the worker's thread, no thread of their own. See {@link
- * SyntheticPayload}.
+ * Simulates sandboxes with timers on the worker's thread. The start command sets the startup time,
+ * and each {@link SyntheticPayload} sets how long its run occupies a slot.
  */
 public final class SyntheticSandboxes {
     private static final byte[] DONE = "done".getBytes(StandardCharsets.US_ASCII);
@@ -27,9 +26,6 @@ public final class SyntheticSandboxes {
     private final TimerHeap timers = new TimerHeap();
     private final Long2ObjectHashMap<Sandbox> sandboxes = new Long2ObjectHashMap<>();
 
-    /**
-     * @param clock the worker's monotonic clock.
-     */
     public SyntheticSandboxes(final NanoClock clock) {
         this.clock = clock;
     }
@@ -38,7 +34,7 @@ public final class SyntheticSandboxes {
         return sandboxes.containsKey(sandboxId);
     }
 
-    /** Returns what the meter is to read, or null if the code declares no CPU. */
+    /** Starts a sandbox. Returns its simulated CPU counter, or null if the code declares no CPU. */
     Metered start(
             final long sandboxId, final int sandboxSlots, final long startUpNs, final String code) {
         final Sandbox sandbox = new Sandbox(sandboxId, sandboxSlots, DeclaredCpu.of(code, clock));
@@ -117,7 +113,7 @@ public final class SyntheticSandboxes {
         return work;
     }
 
-    /** A sandbox; its own timer is for its start and its stop. */
+    /** A synthetic sandbox, which is also the timer for its own start and stop. */
     private static final class Sandbox extends TimerHeap.Timer {
         private final long id;
         private final Run[] runs;
@@ -146,7 +142,7 @@ public final class SyntheticSandboxes {
         }
     }
 
-    /** The run in one slot; reused. */
+    /** The timer for a slot's current run, reused for each run. */
     private static final class Run extends TimerHeap.Timer {
         private final Sandbox sandbox;
         private final int slot;

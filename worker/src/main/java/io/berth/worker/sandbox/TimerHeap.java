@@ -3,11 +3,11 @@ package io.berth.worker.sandbox;
 import java.util.Arrays;
 
 /**
- * Timers by (deadline, order of arming): a binary heap that knows where each timer is. Nothing is
- * allocated per timer.
+ * An indexed binary heap of timers, ordered by deadline and then by the order of arming. It
+ * allocates nothing per timer.
  */
 final class TimerHeap {
-    /** A timer; armed at most once at a time. */
+    /** A timer with at most one pending deadline. */
     abstract static class Timer {
         private static final int NOT_ARMED = -1;
 
@@ -50,9 +50,7 @@ final class TimerHeap {
         }
     }
 
-    /**
-     * @return a timer whose deadline has passed, disarmed, or null.
-     */
+    /** Disarms and returns an expired timer, or returns null if there is none. */
     Timer takeDue(final long nowNs) {
         if (size == 0 || nowNs - timers[0].deadlineNs < 0) {
             return null;
@@ -62,9 +60,7 @@ final class TimerHeap {
         return due;
     }
 
-    /**
-     * @return time until the next deadline, at most this; 0: it has passed.
-     */
+    /** Returns the time until the next deadline, from 0 to {@code mostNs}. */
     long untilDueNs(final long nowNs, final long mostNs) {
         return size == 0 ? mostNs : Math.max(0, Math.min(mostNs, timers[0].deadlineNs - nowNs));
     }
