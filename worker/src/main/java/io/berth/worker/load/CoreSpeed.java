@@ -18,15 +18,15 @@ import java.util.zip.Deflater;
 final class CoreSpeed {
     static final int MAX = 65_535;
 
-    /** With fewer measurements the result is too often wrong, so the speed is not known. */
+    /** The speed counts as unknown until this many measurements have been taken. */
     static final int MIN_MEASUREMENTS = 16;
 
-    /** This many are made in consecutive rounds after the start, even on an idle worker. */
+    /** The number of measurements taken in consecutive rounds after startup, even when idle. */
     static final int FIRST_MEASUREMENTS = 40;
 
     static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The time that the work takes on a core of speed 1,000. */
+    /** The duration of the benchmark on a core of speed 1,000. */
     static final long REFERENCE_NS = 540_000;
 
     private static final int BYTES = 16 << 10;
@@ -37,24 +37,24 @@ final class CoreSpeed {
     private long measuredNs;
     private long bestNs = Long.MAX_VALUE;
 
-    /** This one counts, so that a single jump of the CPU clock does not. */
+    /** The time that determines the speed. The best one may stem from a jump of the CPU clock. */
     private long secondBestNs = Long.MAX_VALUE;
 
     /**
-     * @param workNs does the work and returns the CPU time that it took; 0 if that is not known.
+     * @param workNs runs the benchmark and returns its CPU time, or 0 if unknown.
      */
     CoreSpeed(final LongSupplier workNs) {
         this.workNs = workNs;
     }
 
-    /** 0 while it is not known. */
+    /** Returns the core's speed, or 0 while it is unknown. */
     int value() {
         return measurements < MIN_MEASUREMENTS || secondBestNs == Long.MAX_VALUE
                 ? 0
                 : (int) Math.max(1, Math.min(MAX, 1_000 * REFERENCE_NS / secondBestNs));
     }
 
-    /** Measures again if that is due. */
+    /** Takes another measurement if one is due. */
     void update(final long nowNs, final boolean isActive) {
         if (measurements < FIRST_MEASUREMENTS || isActive && nowNs - measuredNs >= INTERVAL_NS) {
             measurements++;
@@ -69,7 +69,7 @@ final class CoreSpeed {
         }
     }
 
-    /** The real work. */
+    /** The benchmark, which compresses a fixed buffer. */
     static final class Compression implements LongSupplier {
         private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         private final byte[] input = new byte[BYTES];

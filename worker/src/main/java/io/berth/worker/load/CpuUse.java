@@ -11,7 +11,7 @@ package io.berth.worker.load;
 record CpuUse(int cpus, double busy, double niced, double own) {
     /** Reads a host's counters. */
     interface Source {
-        /** The use since the previous call, which was this long ago. */
+        /** Returns the CPU use since the previous call, {@code elapsedNs} ago. */
         CpuUse take(long elapsedNs);
     }
 }

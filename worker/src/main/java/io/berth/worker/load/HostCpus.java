@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Works out how many cores a worker has, and how much of them other programs leave. */
+/** Computes how many cores a worker has, and how much of them other programs leave free. */
 final class HostCpus {
     static final long QUOTA_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A program at nice 5 keeps a quarter of a core that it shares with one at nice 0. */
+    /** A program at nice 5 gets a quarter of a core that it shares with a program at nice 0. */
     private static final double WEIGHT_OF_NICED = 0.25;
 
-    /** A larger difference between two rounds, in cores, is a change rather than rounding. */
+    /** A difference between two rounds above this many cores is a real change, not rounding. */
     private static final double NOISE = 0.2;
 
     private final CpuUse.Source source;
@@ -26,7 +26,7 @@ final class HostCpus {
     private long quotaReadNs;
     private long readNs;
 
-    /** The mean of the last two values, since the kernel counts in ticks of 10 ms. */
+    /** Averages the last two values if they are close, since the kernel counts in 10 ms ticks. */
     private static final class Smoothed {
         private double last = Double.NaN;
 
@@ -40,8 +40,8 @@ final class HostCpus {
     /**
      * Takes the first reading.
      *
-     * @param proc where the proc file system is, if the host has one.
-     * @param givenMillicores 0: none.
+     * @param proc the mount point of the proc file system, which need not exist.
+     * @param givenMillicores the configured CPU capacity, or 0 to detect it.
      */
     HostCpus(final Path proc, final int givenMillicores, final long nowNs) {
         this.givenMillicores = givenMillicores;
@@ -52,7 +52,7 @@ final class HostCpus {
         quotaReadNs = nowNs - QUOTA_INTERVAL_NS;
     }
 
-    /** The state since the previous reading. */
+    /** Returns the host's load since the previous reading. */
     HostLoad read(final long nowNs, final LauncherCpu processesNow, final int speed) {
         final long elapsedNs = Math.max(1, nowNs - readNs);
         readNs = nowNs;
@@ -67,7 +67,7 @@ final class HostCpus {
         final double yielding = Math.max(0, Math.min(foreign, use.niced() - usedNiced));
         final double taken = others.add(foreign - yielding * (1 - WEIGHT_OF_NICED));
         final double cores = cores(nowNs, use.cpus());
-        // With fewer cores than CPUs, other programs first take what the worker may not use anyway.
+        // If the worker is limited to part of the CPUs, other programs fill the rest first.
         final double available = Math.min(cores, Math.max(cores, use.cpus()) - taken);
         return new HostLoad(
                 Math.max(1, millicores(cores)),

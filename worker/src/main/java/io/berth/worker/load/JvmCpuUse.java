@@ -3,7 +3,7 @@ package io.berth.worker.load;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/** Asks the JVM for the use of CPUs, on a host without /proc. */
+/** Reads CPU usage from the JVM, on a host without /proc. */
 final class JvmCpuUse implements CpuUse.Source {
     private long ownNs;
 
@@ -15,7 +15,7 @@ final class JvmCpuUse implements CpuUse.Source {
         }
         final long beforeNs = ownNs;
         ownNs = os.getProcessCpuTime();
-        // The load is that since the previous call, and negative if it is not known.
+        // The load covers the time since the previous call, and is negative if unknown.
         final double load = os.getCpuLoad();
         return beforeNs <= 0
                 ? new CpuUse(cpus, Double.NaN, 0, 0)

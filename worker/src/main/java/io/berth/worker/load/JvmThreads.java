@@ -25,14 +25,14 @@ public final class JvmThreads implements CpuCounter {
         this.group = group;
     }
 
-    /** Lets the calling thread's wait be read. Only a thread itself can find its kernel's id. */
+    /** Tracks the calling thread's CPU wait time. Only a thread itself can find its kernel ID. */
     public void addCurrentThread() {
         try {
             directories.add(
                     ProcFiles.PROC.resolve(
                             Files.readSymbolicLink(ProcFiles.PROC.resolve("thread-self"))));
         } catch (final IOException ignored) {
-            // The host does not report waits.
+            // The host does not report CPU wait times.
         }
     }
 

@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Measures the host and the sandboxes in rounds on a thread of its own, and hands each round to the
- * protocol's thread. Methods are for the protocol's thread unless they say otherwise.
+ * Measures the CPU use of the host and the sandboxes in rounds on a separate thread, and passes
+ * each round to the protocol's thread. Methods run on the protocol's thread unless noted.
  *
  * <p>A sandbox's samples arrive between its start command and its stop. The samples of its start
  * can arrive after it has become ready, but always before those of its calls.
@@ -25,7 +25,7 @@ public final class LoadMeter implements AutoCloseable {
     static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long IDLE_ROUND_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A round costs half a millisecond, which would show in the CPU use of an unused worker. */
+    /** The round length on an unused worker, where 0.5 ms of CPU per round would be noticeable. */
     private static final long UNUSED_ROUND_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long UNUSED_AFTER_NS = TimeUnit.SECONDS.toNanos(35);
@@ -41,7 +41,7 @@ public final class LoadMeter implements AutoCloseable {
     private final Map<Long, SandboxSampler> sandboxes = new ConcurrentHashMap<>();
     private final Queue<SandboxSampler> becameReady = new ConcurrentLinkedQueue<>();
 
-    /** No round is measured while one waits here, so the next one covers the whole gap. */
+    /** The undelivered round, or null. No new round is measured until it is delivered. */
     private volatile Round waiting;
 
     private volatile HostLoad latest;
@@ -49,12 +49,12 @@ public final class LoadMeter implements AutoCloseable {
     private volatile boolean isIdle;
     private volatile boolean isClosed;
 
-    // The protocol's thread.
+    // Used only by the protocol's thread.
     private boolean hasRun;
     private boolean isFaulty;
     private long checkedNs = activeNs;
 
-    // The meter's thread.
+    // Used only by the meter's thread.
     private boolean hasComplained;
 
     private record Round(List<Sample> samples, HostLoad host) {}
@@ -73,7 +73,7 @@ public final class LoadMeter implements AutoCloseable {
     /**
      * Starts the meter's thread. The first round follows 250 ms later.
      *
-     * @param waker wakes the protocol's thread for a round. An idle worker is not woken.
+     * @param waker wakes the protocol's thread when a round is ready, unless the worker is idle.
      */
     public static LoadMeter start(
             final LoadSettings settings,
@@ -86,18 +86,18 @@ public final class LoadMeter implements AutoCloseable {
         return meter;
     }
 
-    /** Measures a sandbox from the beginning of its start. */
+    /** Starts measuring a sandbox, including its startup. */
     public void watch(final long sandboxId, final Metered sandbox) {
         sandboxes.put(sandboxId, new SandboxSampler(sandboxId, sandbox));
         hasRun = true;
     }
 
-    /** Returns a listener that passes everything on, and tells the meter of starts and stops. */
+    /** Wraps a listener so that the meter also learns of sandbox starts and stops. */
     public SandboxListener observing(final SandboxListener listener) {
         return new MeteredListener(this, listener);
     }
 
-    /** Notes that a call begins. It only writes a field. */
+    /** Notes that a call starts. This only writes a field. */
     public void onRun() {
         hasRun = true;
     }
@@ -117,13 +117,13 @@ public final class LoadMeter implements AutoCloseable {
         }
     }
 
-    /** Reports a change of the host's fault, and a finished round. It never reads a file. */
+    /** Reports any finished round or changed host fault to the listener, without reading files. */
     public void poll(final long nowNs, final LoadListener listener) {
         if (isFaulty != (processes.fault() != null)) {
             isFaulty = !isFaulty;
             listener.onHostFault(isFaulty);
         }
-        // This follows a clock rather than the call, so that no call waits for the wake-up.
+        // Wake the meter on a timer rather than per call, so that no call pays for the wake-up.
         if (nowNs - checkedNs >= ROUND_NS) {
             checkedNs = nowNs;
             if (hasRun) {
@@ -155,17 +155,17 @@ public final class LoadMeter implements AutoCloseable {
         listener.onHostCpu(nowNs, host.cores(), host.available(), host.idle(), host.speed());
     }
 
-    /** The most recent round, for any thread; null before the first. */
+    /** Returns the latest host load, or null before the first round. Thread safe. */
     public HostLoad latest() {
         return latest;
     }
 
-    /** As {@link ProcessHost#fault}, for any thread. */
+    /** Returns {@link ProcessHost#fault}. Thread safe. */
     public String fault() {
         return processes.fault();
     }
 
-    /** For any thread. */
+    /** Stops the meter's thread. Thread safe. */
     @Override
     public void close() {
         isClosed = true;
@@ -220,7 +220,7 @@ public final class LoadMeter implements AutoCloseable {
         final List<Sample> samples = new ArrayList<>();
         boolean isActive = false;
         for (final SandboxSampler sandbox : sandboxes.values()) {
-            // A long round must not delay these, or their first calls would count as their starts.
+            // Read newly ready sandboxes promptly, or their first calls would count as startup.
             readReadySandboxes();
             isActive |= sandbox.sample(samples);
         }

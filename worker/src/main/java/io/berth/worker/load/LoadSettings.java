@@ -4,13 +4,13 @@ import io.berth.config.ProcessProperties;
 import java.math.BigDecimal;
 
 /**
- * Settings that replace measurements.
+ * Settings that override CPU measurements.
  *
- * @param millicores 0: the affinity mask and the cgroup's quota decide.
- * @param speed 0: it is measured.
+ * @param millicores the worker's CPU capacity, or 0 to derive it from affinity and cgroup quota.
+ * @param speed the speed of a core, or 0 to measure it.
  */
 public record LoadSettings(int millicores, int speed) {
-    /** Everything is measured. */
+    /** The settings without overrides. */
     public static final LoadSettings MEASURED = new LoadSettings(0, 0);
 
     private static final String CORES = "berth.worker.cores";

@@ -4,9 +4,9 @@ import io.berth.isolation.CpuTime;
 
 /** A sandbox whose CPU time can be read. Only the meter's thread calls these methods. */
 public interface Metered {
-    /** Whether it runs a call or has run one recently. This method reads no file. */
+    /** Returns whether the sandbox is running a call or did so recently. Reads no file. */
     boolean isActive();
 
-    /** The total since its start began. It never decreases. */
+    /** Returns the sandbox's cumulative CPU time, including its startup. */
     CpuTime cpuTime();
 }

@@ -3,7 +3,7 @@ package io.berth.worker.load;
 import io.berth.wire.ResultAttributes;
 import io.berth.worker.protocol.SandboxListener;
 
-/** Passes everything on to a listener, and tells the meter when a sandbox is ready or gone. */
+/** Forwards all events to a listener, and notifies the meter when a sandbox is ready or gone. */
 record MeteredListener(LoadMeter meter, SandboxListener listener) implements SandboxListener {
     @Override
     public void onSandboxStarted(final long nowNs, final long sandboxId) {

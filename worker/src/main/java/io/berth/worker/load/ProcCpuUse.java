@@ -11,7 +11,7 @@ import java.util.Map;
 final class ProcCpuUse implements CpuUse.Source {
     private static final int MAX_CPUS = 1 << 16;
 
-    // The words of a line of /proc/stat after "cpu". Those from USER to STEAL add up to all time.
+    // The columns of a "cpu" line in /proc/stat. USER to STEAL add up to the total time.
     private static final int NUMBER = 0;
     private static final int USER = 1;
     private static final int NICE = 2;
@@ -64,7 +64,7 @@ final class ProcCpuUse implements CpuUse.Source {
                 (double) ownGrownNs / elapsedNs);
     }
 
-    /** Only CPUs that are online have a line. */
+    /** Returns the tick counters of each online CPU, by CPU number. */
     private Map<Long, long[]> readTicks() {
         final Map<Long, long[]> found = new HashMap<>();
         final String text = KernelFiles.read(proc.resolve("stat")) + "\n";

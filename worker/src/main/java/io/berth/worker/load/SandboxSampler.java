@@ -4,11 +4,11 @@ import io.berth.isolation.CpuTime;
 import java.util.List;
 
 /**
- * Turns the totals of one sandbox into samples, and keeps its start apart from its calls. The
- * methods are for the meter's thread.
+ * Turns a sandbox's cumulative CPU time into samples, separating its startup from its calls. The
+ * methods run on the meter's thread.
  */
 final class SandboxSampler {
-    /** A sandbox that has used this much is read again, even if it has no call. */
+    /** An idle sandbox that used this much CPU time in a round is read again in the next. */
     private static final long BACKGROUND_NS = 1_000_000;
 
     final long id;
@@ -21,7 +21,7 @@ final class SandboxSampler {
     private CpuTime atReady;
     private boolean needsReading = true;
 
-    /** What a sandbox has used since its previous sample. */
+    /** The CPU time that a sandbox has used since its previous sample. */
     record Sample(SandboxSampler of, CpuTime time, boolean isStart) {}
 
     SandboxSampler(final long id, final Metered sandbox) {
@@ -29,12 +29,12 @@ final class SandboxSampler {
         this.sandbox = sandbox;
     }
 
-    /** Everything up to now belongs to the start. */
+    /** Attributes all CPU time so far to the sandbox's startup. */
     void onReady() {
         atReady = sandbox.cpuTime();
     }
 
-    /** Adds its samples to a round. Returns whether it is starting or active. */
+    /** Adds the sandbox's samples to a round. Returns whether the sandbox is starting or active. */
     boolean sample(final List<Sample> round) {
         final boolean isActive = atReady == null || sandbox.isActive();
         if (isActive || needsReading) {

@@ -1,2 +1,2 @@
-/** Measures a worker's CPUs and what its sandboxes use of them, away from the path of a call. */
+/** Measures a worker's CPU capacity and its sandboxes' CPU use, off the invocation path. */
 package io.berth.worker.load;

@@ -25,7 +25,7 @@ final class ArrivalMemory {
         return bytes;
     }
 
-    /** Ignores the payload's length, so that a function's short payloads don't starve long ones. */
+    /** Checks the function's memory share, ignoring length so that long payloads don't starve. */
     boolean isWithinShare(final Arrival arrival) {
         return shares.holdsNothing(arrival.slot)
                 || shares.allowsMore(arrival.slot, PayloadLimits.REASSEMBLY - PayloadLimits.WHOLE);

@@ -22,7 +22,7 @@ final class Bookings {
     /** The interval between checks for idle or old bookings. */
     private static final long LOOK_NS = 100_000_000L;
 
-    /** Caps a booking's turn (its time before a recall applies), so that sums can't overflow. */
+    /** Caps the time that a recalled booking may keep its slot, so that sums cannot overflow. */
     private static final long LONGEST_TURN_NS = 60 * IDLE_NS;
 
     private final Registration registration;
@@ -141,7 +141,7 @@ final class Bookings {
 
     // ---- commands
 
-    /** Ends the booking once its turn, measured from its first run, has elapsed. */
+    /** Recalls a booking, which then ends {@code turnNs} after its first run started. */
     void recall(
             final long nowNs,
             final long sandboxId,
@@ -157,7 +157,7 @@ final class Bookings {
         final Booking booking = slot.booking;
         final boolean hasBegun = booking.token == token;
         if (hasBegun ? booking.isOver() : token <= slot.lastToken) {
-            return; // its final event has already been issued
+            return; // the booking's final event has already been issued
         }
         booking.recalledToken = token;
         booking.turnNs = Math.max(0, Math.min(turnNs, LONGEST_TURN_NS));
@@ -226,7 +226,7 @@ final class Bookings {
             booking.recalledToken = 0;
             slot.arrival.isRevoked = true;
             event(WorkerEventKind.BOOKING_RUNS, slot, token, 0);
-        } else if (booking.token != token) { // its first run never arrived
+        } else if (booking.token != token) { // the booking's first run never arrived
             booking.recalledToken = 0;
             if (token > slot.lastToken) {
                 revoke(slot.sandbox.id, slot.index, slot, token);

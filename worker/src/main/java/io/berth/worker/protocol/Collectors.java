@@ -37,8 +37,8 @@ final class Collectors {
     }
 
     /**
-     * Counts undelivered results at half their size, capped at one maximum-size result, so that the
-     * tails of slow streams don't block other runs.
+     * Charges undelivered results at half their size, capped at half a maximum-size result, so that
+     * the tails of slow streams don't block other runs.
      */
     void onUndelivered(final RunSlot slot, final int moreBytes) {
         final int counted = Math.min(Math.abs(moreBytes), PayloadLimits.WHOLE) / 2;

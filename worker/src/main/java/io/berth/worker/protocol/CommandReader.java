@@ -64,7 +64,7 @@ final class CommandReader {
             }
             default ->
                     throw new IllegalArgumentException(
-                            "template " + header.templateId() + " is no command");
+                            "template " + header.templateId() + " is not a command");
         }
     }
 }

@@ -3,44 +3,45 @@ package io.berth.worker.protocol;
 import io.berth.wire.CpuLoad;
 
 /**
- * Estimates what one call of a function's version needs on this worker. A run only adds to a few
- * sums; the estimate is made from those and from sampled CPU time, once in each round of samples.
+ * Estimates the CPU demand of one call of a function version on this worker. A run only adds to a
+ * few sums; each sampling round derives the estimate from them and from the sampled CPU time.
  */
 final class FunctionUse {
     /**
-     * On a busy host, a run also waits for the worker's own threads. Counting that as blocked time
-     * would lower the share, which would bring more sandboxes and still longer waits.
+     * The time per run that is not counted as blocked, since on a busy host a run also waits for
+     * the worker's threads. Counting it would lower the estimated CPU share, causing more sandboxes
+     * and still longer waits.
      */
     private static final long HANDOVER_SLACK_NS = 1_500_000;
 
-    /** The weight that earlier rounds keep in each round with a run. */
+    /** The decay factor for earlier rounds, applied in each round that has a run. */
     private static final double DECAY = 0.4;
 
-    /** A smaller change of the share, in millicores, is not worth a report. */
+    /** The smallest change of {@link #share}, in millicores, that is reported. */
     private static final int SHARE_STEP = 10;
 
     final long functionId;
     final int version;
 
-    /** Sandboxes of the function that the worker holds. */
+    /** The number of this function's sandboxes on the worker. */
     int sandboxes;
 
-    /** Runs that have begun and not ended. */
+    /** The number of active runs. */
     int running;
 
-    /** CPU time of a call. */
+    /** The estimated CPU time of one call. */
     long callCpuNs;
 
-    /** Duration of a call that never waits for a CPU; 0 until it has been measured. */
+    /** The estimated duration of a call that never waits for a CPU, or 0 until measured. */
     long callRunNs;
 
-    /** Millicores that one call needs. */
+    /** The millicores that one call needs while it runs. */
     int share;
 
-    /** Whether the next report is to name the function. */
+    /** Whether the next load report must include this function. */
     boolean isUnreported;
 
-    /** Whether it is in the list of functions that the next round looks at. */
+    /** Whether this function is in {@link LoadTracker#active}. */
     boolean isActive;
 
     private int reportedShare;
@@ -87,10 +88,7 @@ final class FunctionUse {
         isSampled = true;
     }
 
-    /**
-     * Updates the estimate from what has run since the previous round. Returns whether anything
-     * has.
-     */
+    /** Updates the estimate. Returns whether the function has run since the previous round. */
     boolean endRound(final long nowNs) {
         final long runningNs = running * nowNs - sumOfBeginsNs;
         final long newWallNs = endedNs + runningNs - wallAtRoundNs;
@@ -114,7 +112,7 @@ final class FunctionUse {
     }
 
     /**
-     * @param meanAgeNs of the runs that have not ended; it is all that is known of a long call.
+     * @param meanAgeNs the mean age of the active runs, which is all we know about a long call.
      */
     private void estimate(final long meanAgeNs) {
         final double callWallNs = Math.max(runs > 0 ? ended / runs : 0, meanAgeNs);

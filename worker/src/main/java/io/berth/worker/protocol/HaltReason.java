@@ -21,16 +21,11 @@ public enum HaltReason {
         this.text = text;
     }
 
-    /**
-     * @return exit code for the process; 0 only for a graceful stop.
-     */
+    /** Returns the process's exit code, which is 0 only for a graceful stop. */
     public int exitCode() {
         return exitCode;
     }
 
-    /**
-     * @return a one-line description for the log.
-     */
     public String text() {
         return text;
     }

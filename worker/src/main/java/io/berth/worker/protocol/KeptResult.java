@@ -31,7 +31,7 @@ final class KeptResult {
     long expiresNs;
     boolean unsent;
 
-    /** Whether it is in the resend queue, where it may remain after it has been dropped. */
+    /** Whether this result is in the resend queue, where it may remain after being dropped. */
     boolean queued;
 
     KeptResult older;

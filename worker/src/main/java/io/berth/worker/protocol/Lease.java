@@ -62,7 +62,7 @@ final class Lease {
         return nowNs - overSinceNs >= durationNs / 3;
     }
 
-    /** True after a third of the lease without a response and a sixth without a send. */
+    /** Whether a pulse is due: no response for 1/3 of the lease, and nothing sent for 1/6. */
     boolean wantsPulse(final long nowNs) {
         return nowNs - answeredSendNs >= durationNs / 3 && nowNs - lastSendNs >= durationNs / 6;
     }

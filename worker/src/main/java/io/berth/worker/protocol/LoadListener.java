@@ -1,9 +1,6 @@
 package io.berth.worker.protocol;
 
-/**
- * Receives measurements of a worker's CPUs, on the thread of the protocol. Amounts of CPU are in
- * millicores: 1,000 is one core.
- */
+/** Receives a worker's CPU measurements on the protocol's thread. CPU amounts are in millicores. */
 public interface LoadListener {
     /**
      * Reports the CPU time that a sandbox has used since its previous sample. A sandbox that has
@@ -16,13 +13,13 @@ public interface LoadListener {
     void onSandboxCpu(long sandboxId, long cpuNs, long waitNs, boolean isStart);
 
     /**
-     * Ends a round of samples with the state of the host during that round.
+     * Ends a sampling round, and reports the host's CPU state during that round.
      *
-     * @param cores CPUs that the worker may use, by its affinity and its cgroup's quota.
-     * @param available the part of these that other programs have left.
-     * @param idle the part of the available CPUs that nothing has used.
-     * @param speed how fast one core is, from 1 to 65,535, on a linear scale that all workers
-     *     share; 0 if it is not known.
+     * @param cores the CPU that the worker may use, according to its affinity and cgroup quota.
+     * @param available the part of {@code cores} that other programs did not use.
+     * @param idle the part of {@code available} that the worker did not use either.
+     * @param speed the speed of one core, from 1 to 65,535, on a linear scale that all workers
+     *     share; 0 if unknown.
      */
     void onHostCpu(long nowNs, int cores, int available, int idle, int speed);
 

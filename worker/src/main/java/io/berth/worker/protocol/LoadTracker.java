@@ -8,10 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Turns the samples of the CPU meter, and the runs that the protocol has seen, into the load of
- * this worker (rule 55). Amounts of CPU are in millicores.
- */
+/** Computes this worker's load from CPU samples and run events (rule 55), in millicores. */
 final class LoadTracker implements LoadListener {
 
     private record Key(long functionId, int version) {}
@@ -27,19 +24,19 @@ final class LoadTracker implements LoadListener {
     /** The CPU that booked runs needed in the last round. */
     long bookedDemand;
 
-    /** Rounds of samples so far. */
+    /** The number of sampling rounds so far. */
     long rounds;
 
     /** Whether anything ran or started in the last round. */
     boolean isActive;
 
-    /** Whether a booking has begun or ended, for which the balancer holds only an estimate. */
+    /** Whether a booking has started or ended since the last load report. */
     boolean haveBookingsChanged;
 
     /** Functions that have run since the previous round, or that are still to be reported. */
     final ArrayList<FunctionUse> active = new ArrayList<>();
 
-    /** The open bookings, which {@link Bookings} keeps here. */
+    /** The open bookings; {@link Bookings} maintains this list. */
     final ArrayList<Booking> bookings = new ArrayList<>();
 
     private final HeldSandboxes table;
@@ -87,7 +84,7 @@ final class LoadTracker implements LoadListener {
         }
     }
 
-    // ---- what the protocol sees
+    // ---- events from the protocol
 
     void added(final Sandbox sandbox, final SandboxKind kind) {
         sandbox.use =
@@ -136,7 +133,7 @@ final class LoadTracker implements LoadListener {
         sandbox.startDemand = demand;
     }
 
-    // ---- what the meter sees
+    // ---- events from the CPU meter
 
     @Override
     public void onSandboxCpu(
@@ -161,7 +158,7 @@ final class LoadTracker implements LoadListener {
             final int newSpeed) {
         cores = Math.max(CpuLoad.MIN_AVAILABLE, newCores);
         available = Math.max(CpuLoad.MIN_AVAILABLE, newAvailable);
-        // One round with a stall would otherwise start sandboxes that saturated CPUs cannot run.
+        // Take the lower of two rounds, or one stall would attract sandboxes to saturated CPUs.
         idle = rounds == 0 ? newIdle : Math.min(newIdle, idleOfLastRound);
         idleOfLastRound = newIdle;
         speed = newSpeed;
@@ -199,8 +196,8 @@ final class LoadTracker implements LoadListener {
     }
 
     /**
-     * A start counts as one core until a whole round of its own CPU time is known. Otherwise the
-     * starts that wait for their code would look free, and many would then be launched together.
+     * Counts a starting sandbox as one core until a full round of its CPU time is known. Otherwise
+     * starts that wait for their code would look free, and many would then launch together.
      */
     private void measureStarts(final long nowNs) {
         for (int i = 0, size = starting.size(); i < size; i++) {
@@ -231,10 +228,7 @@ final class LoadTracker implements LoadListener {
         }
     }
 
-    /**
-     * The thousandths that a duration takes of this round, or of the part of it since {@code
-     * sinceNs}.
-     */
+    /** Returns a duration in thousandths of this round, or of its part since {@code sinceNs}. */
     private int fraction(final long durationNs, final long nowNs, final long sinceNs) {
         final long spanNs = Math.min(nowNs - roundNs, nowNs - sinceNs);
         if (durationNs < 0) {

@@ -11,9 +11,10 @@ import io.berth.wire.Downgrade;
 import io.berth.wire.StructureCheck;
 
 /**
- * Sends pulses, which carry this worker's load when that has changed by a step (rule 55). A busy
- * worker sends an extra pulse for it, at most one for each round of samples. An idle one waits for
- * its next regular pulse, so that an idle cluster logs no more entries than it would without load.
+ * Sends heartbeats (pulses), which carry this worker's load when it has changed enough (rule 55). A
+ * busy worker sends an extra pulse for a change, at most one per sampling round. An idle worker
+ * waits for its next regular pulse, so that load reports add no Raft log entries in an idle
+ * cluster.
  */
 final class PulseSender {
     private static final int LOAD_LEVEL = 3;
@@ -65,7 +66,7 @@ final class PulseSender {
         this.use = use;
     }
 
-    /** A new registration may be with a restored cluster, whose feature level is lower. */
+    /** Suspends load reports, since a new registration may be with a restored, older cluster. */
     void registered() {
         isWanted = false;
         isUnknown = true;

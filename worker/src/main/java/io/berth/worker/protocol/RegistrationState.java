@@ -19,9 +19,7 @@ public enum RegistrationState {
         this.code = code;
     }
 
-    /**
-     * @return stable number, shown as a counter.
-     */
+    /** Returns the stable number that the worker's state counter shows. */
     public int code() {
         return code;
     }

@@ -103,7 +103,7 @@ final class RunAdmission {
         }
         registration.tokenSeen(run.token());
         if (isOfItsBooking(run, slot)) {
-            slot.booking.placement.remember(run); // it may be certified with a new key
+            slot.booking.placement.remember(run); // the placement may be signed with a new key
             onBookedRun(nowNs, replyTo, run, input, slot);
             return;
         }
@@ -145,7 +145,7 @@ final class RunAdmission {
         }
     }
 
-    /** Starts an accepted run, provided that its payload is here and its result has room. */
+    /** Starts an accepted run, provided that its payload has arrived and result memory allows. */
     private void admit(
             final long nowNs,
             final long replyTo,
@@ -272,7 +272,7 @@ final class RunAdmission {
         if (slot == null) {
             refusedUnknown(run, reason);
         } else if (run.token() > slot.lastToken) {
-            slot.lastToken = run.token(); // permanent, even if the cause goes away
+            slot.lastToken = run.token(); // the refusal is permanent
             slot.lastRefusal = reason;
             refusedEvent(run, reason);
             if (isBooked(run)) {

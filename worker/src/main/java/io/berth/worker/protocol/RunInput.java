@@ -71,14 +71,14 @@ public final class RunInput {
         return loan;
     }
 
-    /** A copy of the payload. */
+    /** Returns a copy of the payload. */
     public byte[] takePayload() {
         final byte[] copy = new byte[length];
         payload.getBytes(offset, copy);
         return copy;
     }
 
-    /** Whether the caller reads the result as it comes. A function may stream in any case. */
+    /** Whether the caller reads the result as a stream. A function may stream regardless. */
     public boolean wantsStream() {
         return open != null && open.wantsStream() == BooleanType.TRUE;
     }

@@ -29,7 +29,7 @@ final class Sandbox extends Timed {
     /** Whether stopping the sandbox has timed out. */
     boolean stopStuck;
 
-    /** When it last became stuck. */
+    /** The time at which the sandbox last became stuck. */
     long stuckSinceNs;
 
     final boolean isProcess;
@@ -40,13 +40,13 @@ final class Sandbox extends Timed {
 
     FunctionUse use;
 
-    /** Millicores that its start needs; 0 once it has started. */
+    /** The millicores that the sandbox's startup needs, or 0 once it has started. */
     int startDemand;
 
-    /** Time that its start has computed or waited for a CPU in this round of samples. */
+    /** The time that the startup has used or waited for a CPU in this sampling round. */
     long sampledStartNs;
 
-    /** Whether an earlier round of samples has seen its start use a CPU. */
+    /** Whether the startup used any CPU time in an earlier sampling round. */
     boolean hasComputed;
 
     Sandbox(final StartSandboxDecoder command, final long nowNs) {

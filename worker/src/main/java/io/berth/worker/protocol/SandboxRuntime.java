@@ -10,27 +10,26 @@ import io.berth.schemas.protocol.StartSandboxDecoder;
  */
 public interface SandboxRuntime {
     /**
-     * Starts a sandbox; answered by {@link WorkerProtocol#onSandboxStarted} or {@link
-     * WorkerProtocol#onSandboxStartFailed}.
+     * Starts a sandbox, then reports {@link WorkerProtocol#onSandboxStarted} or {@link
+     * WorkerProtocol#onSandboxStartFailed}. The protocol enforces the timeout of each run.
      *
-     * @param command valid during the call, with its texts unread: name, then code, which of a
-     *     handler is the path of the jar, {@code #}, class name. The protocol enforces the time
-     *     limit of each run.
+     * @param command valid only during the call. Its variable-length fields are unread: the name,
+     *     then the code, which for an in-process function is {@code path.jar#ClassName}.
      */
     void startSandbox(StartSandboxDecoder command);
 
     /**
-     * Stops a sandbox that runs nothing, also one that is still starting: its start then needs no
-     * other answer. Answered by {@link WorkerProtocol#onSandboxStopped} when everything of it is
-     * gone.
+     * Stops a sandbox that has no active run, then reports {@link WorkerProtocol#onSandboxStopped}
+     * once its resources are released. If it was still starting, the start's outcome need not be
+     * reported.
      */
     void stopSandbox(long sandboxId);
 
     /**
-     * Executes an admitted run; answered by {@link WorkerProtocol#onRunEnded}.
+     * Executes an admitted run, then reports {@link WorkerProtocol#onRunEnded}.
      *
-     * @param run its placement, valid during the call. Its body must not be read.
-     * @param input its payload and attributes, valid during the call.
+     * @param run the placement, valid only during the call. Its body must not be read.
+     * @param input the payload and attributes, valid only during the call.
      */
     void run(RunDecoder run, RunInput input);
 

@@ -48,8 +48,8 @@ final class SandboxSupervisor {
     }
 
     /**
-     * Counts the stuck sandboxes that are not expected to end. A killed process cannot ignore its
-     * signal, but on a busy host it may have to wait long for a CPU.
+     * Counts the stuck sandboxes that are not expected to exit. A killed process gets a grace
+     * period, since on a busy host it may wait long for a CPU.
      */
     int hopelessSandboxes(final long nowNs) {
         int count = 0;
@@ -277,7 +277,7 @@ final class SandboxSupervisor {
         runtime.interrupt(slot.sandbox.id, slot.index, slot.runningToken);
     }
 
-    /** Responds early, as a run in a shared sandbox may end only with the others (rule 53). */
+    /** Responds early, since a run in a shared sandbox cannot be killed alone (rule 53). */
     private void giveUp(final long nowNs, final RunSlot slot) {
         final RunEnd told = endOf(slot.cause, false);
         final byte[] body = bodyOf(slot, KeptResult.EMPTY);

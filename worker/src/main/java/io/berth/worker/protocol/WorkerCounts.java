@@ -19,7 +19,7 @@ public final class WorkerCounts {
     /** Bookings with an active run. */
     public long bookingsRunning;
 
-    /** Runs under bookings that have ended. They are in the other counts, too. */
+    /** Finished runs under bookings, which the other run counters also include. */
     public long bookedRuns;
 
     /** Payloads that the balancer did not certify. */

@@ -9,14 +9,13 @@ import io.berth.schemas.payload.RunEnd;
  * arrays.
  */
 public interface WorkerObserver {
-    /** Observes nothing. */
     WorkerObserver NONE = new WorkerObserver() {};
 
     /** Why a sandbox stopped. */
     enum Stop {
-        /** It stopped without being asked to. */
+        /** The sandbox stopped without being asked to. */
         BY_ITSELF,
-        /** The balancer asked for it. */
+        /** The balancer requested the stop. */
         COMMANDED,
         /** The worker is draining. */
         DRAIN,

@@ -354,7 +354,7 @@ public final class WorkerProtocol implements SandboxListener {
         registration.gate = gate;
     }
 
-    /** Begins a graceful stop; ends with {@link WorkerOutput#halt}. Idempotent. */
+    /** Starts a graceful stop, which ends with a call of {@link WorkerOutput#halt}. Idempotent. */
     public void drain(final long nowNs) {
         drain.begin(nowNs, HaltReason.STOPPED);
     }

@@ -50,7 +50,7 @@ public record WorkerSettings(
         String labelsWithRuntimes) {
     private static final long MS = 1_000_000L;
 
-    /** Defaults of version 1. */
+    /** Returns settings with the default limits and timeouts. */
     public static WorkerSettings defaults(
             final String name,
             final String endpoint,
