@@ -1,12 +1,12 @@
 package io.berth.worker.history;
 
-/** How a call ended for its caller (rule 15). Codes are stable. */
+/** A call's outcome as reported to its caller (rule 15). Codes are stable. */
 public enum CallEnd {
-    /** Certain: it never began. */
+    /** The function certainly did not start. */
     NOT_RUN(1),
-    /** It ran, and its caller was told what became of it. */
+    /** The function ran, and the caller learned how the run finished. */
     RAN(2),
-    /** Its payload was sent, and there was no word. */
+    /** The payload was sent, but no result arrived. */
     UNKNOWN(3);
 
     private final int code;
@@ -15,12 +15,11 @@ public enum CallEnd {
         this.code = code;
     }
 
-    /** As recorded. */
     public int code() {
         return code;
     }
 
-    /** The end with this code, null: none. */
+    /** Returns the outcome with this code, or null. */
     public static CallEnd of(final int code) {
         return switch (code) {
             case 1 -> NOT_RUN;

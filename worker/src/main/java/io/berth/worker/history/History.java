@@ -1,15 +1,15 @@
 package io.berth.worker.history;
 
 /**
- * Where a process tells what it sees, as it happens: each before whatever follows from it (a begin
- * before the run starts, an end before anybody is told), so that the records of all processes in
- * the order of their times are in the order of cause and effect.
+ * The event log of one process, for the correctness checker. Each event is recorded before its
+ * effects (a start before the run starts, a finish before anyone is notified), so sorting the
+ * records of all processes by time gives causal order.
  *
- * <p>Nothing here throws, blocks for long or allocates: what cannot be recorded is dropped and
- * counted, and the checker then calls the history incomplete. Thread safe.
+ * <p>No method throws, blocks for long or allocates. A record that cannot be written is dropped and
+ * counted, and the checker then reports the history as incomplete. Thread safe.
  *
- * <p>Ids and tokens are those of the protocol. Calls are numbered by whoever asks, from 0 upwards,
- * each number once in a process start. Durations in nanoseconds.
+ * <p>IDs and tokens are those of the protocol. Each process numbers its calls from 0, without reuse
+ * until it restarts. Durations are in nanoseconds.
  */
 public abstract class History implements AutoCloseable {
     /** Records nothing. */
@@ -25,7 +25,7 @@ public abstract class History implements AutoCloseable {
                         final long d,
                         final long e,
                         final long f) {
-                    // that is what it is for
+                    // Records are discarded.
                 }
 
                 @Override
@@ -37,7 +37,7 @@ public abstract class History implements AutoCloseable {
     private static final int REASON_SHIFT = 8;
     private static final int OUTCOME_SHIFT = 16;
 
-    /** Takes a record: a small number and six longs; must not throw. */
+    /** Appends a record of one int and six longs. Must not throw. */
     protected abstract void append(
             RecordKind kind, int small, long a, long b, long c, long d, long e, long f);
 
@@ -58,14 +58,14 @@ public abstract class History implements AutoCloseable {
         return packed >>> OUTCOME_SHIFT & 0xFF;
     }
 
-    // ---- of clients
+    // Client events
 
     /**
-     * A call is about to be made.
+     * Records that a call is about to be made.
      *
-     * @param client id of the client, 0: not known yet.
-     * @param functionId of the function, 0: not known yet.
-     * @param deadlineNs the whole call ends within this.
+     * @param client the client's ID, or 0 if not known yet.
+     * @param functionId the function's ID, or 0 if not known yet.
+     * @param deadlineNs the timeout of the whole call.
      */
     public final void asked(
             final long call,
@@ -76,10 +76,7 @@ public abstract class History implements AutoCloseable {
         append(RecordKind.ASKED, safeToRepeat ? 1 : 0, call, client, functionId, deadlineNs, 0, 0);
     }
 
-    /**
-     * The payload of a call is about to leave under a placement: once for each token, before its
-     * first byte.
-     */
+    /** Records that a call's payload is about to be sent to a worker, once per placement token. */
     public final void placed(
             final long call,
             final long invocationId,
@@ -91,9 +88,9 @@ public abstract class History implements AutoCloseable {
     }
 
     /**
-     * The payload of a call is about to leave under a booking: once for each token and run number.
+     * Records that a call's payload is about to be sent, once per token and run number.
      *
-     * @param run number of the run, 0: the placement is for one run.
+     * @param run the run's number within a booking, or 0 for a single-run placement.
      */
     public final void placed(
             final long call,
@@ -107,13 +104,13 @@ public abstract class History implements AutoCloseable {
     }
 
     /**
-     * The caller is told the end of its call.
+     * Records the outcome that is reported to the caller.
      *
-     * @param outcome of a call that RAN; else NONE.
-     * @param invocationId of its last request, 0: none known.
-     * @param token of its last placement, 0: none.
-     * @param resultHash {@link ResultHash} of the result, 0: there is none to compare.
-     * @param functionId of the function, 0: never known.
+     * @param outcome how the run finished if {@code end} is RAN, otherwise NONE.
+     * @param invocationId the ID of the call's last request, or 0 if unknown.
+     * @param token the token of the call's last placement, or 0.
+     * @param resultHash the {@link ResultHash} of the result, or 0 if there is none to compare.
+     * @param functionId the function's ID, or 0 if it never became known.
      */
     public final void answered(
             final long call,
@@ -127,11 +124,7 @@ public abstract class History implements AutoCloseable {
         answered(call, end, reason, outcome, invocationId, token, resultHash, functionId, 0);
     }
 
-    /**
-     * The caller is told the end of a call that was last sent under a booking.
-     *
-     * @param run number of that run, 0: the placement was for one run.
-     */
+    /** Records a call's outcome. {@code run} is its number within a booking, or 0 without one. */
     public final void answered(
             final long call,
             final CallEnd end,
@@ -153,30 +146,30 @@ public abstract class History implements AutoCloseable {
                 run);
     }
 
-    // ---- of workers
+    // Worker events
 
     /**
-     * The worker is a new incarnation, and holds nothing.
+     * Records that the worker has started a new incarnation, with no sandboxes or runs.
      *
-     * @param worker {@link ProcessKey} of its name.
+     * @param worker the {@link ProcessKey} of the worker's name.
      */
     public final void incarnation(final long worker, final long incarnation) {
         append(RecordKind.INCARNATION, 0, worker, incarnation, 0, 0, 0, 0);
     }
 
-    /** A sandbox takes runs from now on. */
+    /** Records that a sandbox is ready to accept runs. */
     public final void sandboxStarted(
             final long sandboxId, final long functionId, final int functionVersion) {
         append(RecordKind.SANDBOX_STARTED, functionVersion, sandboxId, functionId, 0, 0, 0, 0);
     }
 
-    /** A sandbox that had started is gone. */
+    /** Records that a previously started sandbox has stopped. */
     public final void sandboxStopped(
             final long sandboxId, final long functionId, final StopReason reason) {
         append(RecordKind.SANDBOX_STOPPED, reason.code(), sandboxId, functionId, 0, 0, 0, 0);
     }
 
-    /** A run begins (rule 22). */
+    /** Records the start of a run (rule 22). */
     public final void began(
             final long token,
             final long invocationId,
@@ -196,11 +189,7 @@ public abstract class History implements AutoCloseable {
                 timeoutNs);
     }
 
-    /**
-     * A run begins under a booking. Its function is that of the sandbox.
-     *
-     * @param run its number, from 1.
-     */
+    /** Records the start of a booked run, numbered from 1. The sandbox implies the function. */
     public final void beganBooked(
             final long token,
             final long run,
@@ -220,65 +209,54 @@ public abstract class History implements AutoCloseable {
                 timeoutNs);
     }
 
-    /** A run ignores its interrupt; its caller is told this outcome, and its slot stays held. */
+    /** Records a run that ignores its interrupt and keeps its slot, and its caller's outcome. */
     public final void stuck(final long token, final RunOutcome told, final long resultHash) {
         stuck(token, 0, told, resultHash);
     }
 
-    /**
-     * The same of a run under a booking.
-     *
-     * @param run its number, 0: the placement is for one run.
-     */
+    /** Records a stuck run. {@code run} is its number within a booking, or 0 without one. */
     public final void stuck(
             final long token, final long run, final RunOutcome told, final long resultHash) {
         append(RecordKind.STUCK, told.code(), token, resultHash, run, 0, 0, 0);
     }
 
     /**
-     * A run in a shared sandbox is asked to end; its caller is told this outcome, and its slot
-     * stays held.
-     *
-     * @param run its number, 0: the placement is for one run.
+     * Records that a run in a shared sandbox was asked to stop. Its caller gets {@code told}; its
+     * slot stays held. {@code run} is its number within a booking, or 0 without one.
      */
     public final void givenUp(
             final long token, final long run, final RunOutcome told, final long resultHash) {
         append(RecordKind.GIVEN_UP, told.code(), token, resultHash, run, 0, 0, 0);
     }
 
-    /** A run has ended; a run that was stuck ends with what was told. */
+    /** Records a finished run. A stuck run finishes with the outcome that its caller received. */
     public final void ended(final long token, final RunOutcome outcome, final long resultHash) {
         ended(token, 0, outcome, resultHash);
     }
 
-    /**
-     * The same of a run under a booking.
-     *
-     * @param run its number, 0: the placement is for one run.
-     */
+    /** Records a finished run. {@code run} is its number within a booking, or 0 without one. */
     public final void ended(
             final long token, final long run, final RunOutcome outcome, final long resultHash) {
         append(RecordKind.ENDED, outcome.code(), token, resultHash, run, 0, 0, 0);
     }
 
-    /** An attempt at a request of an SDK reaches its function. */
+    /** Records that one attempt of an AWS SDK request reaches its function. */
     public final void attempted(final long token, final long request, final int attempt) {
         append(RecordKind.ATTEMPTED, attempt, token, request, 0, 0, 0, 0);
     }
 
-    // ---- of drills
+    // Drill events
 
-    /** A function is a tenant's: its runs count for the tenant's limit. */
+    /** Records the tenant that owns a function, and against whose limit its runs count. */
     public final void function(final long functionId, final long tenant) {
         append(RecordKind.FUNCTION, 0, functionId, tenant, 0, 0, 0, 0);
     }
 
     /**
-     * A limit is changed. Once with each phase: before the command is sent, and after its answer.
+     * Records a limit change, once before the command is sent and once after its response.
      *
-     * @param owner tenant, or function id.
-     * @param tenant to which it belongs.
-     * @param limit runs at once, negative: none (any longer).
+     * @param owner the tenant or function ID to which the limit applies.
+     * @param limit the maximum number of concurrent runs, or negative for no limit.
      */
     public final void limit(
             final LimitKind kind,
@@ -290,40 +268,40 @@ public abstract class History implements AutoCloseable {
     }
 
     /**
-     * A process is about to be struck.
+     * Records that a fault is about to be injected into a process.
      *
-     * @param process {@link ProcessKey} of its name.
-     * @param signal number of the signal; {@link Strike} has those of cuts.
+     * @param process the {@link ProcessKey} of the process's name.
+     * @param signal a signal number, or one of {@link Strike}'s codes for network faults.
      */
     public final void strike(final long process, final int signal) {
         append(RecordKind.STRIKE, signal, process, 0, 0, 0, 0, 0);
     }
 
     /**
-     * A process no longer exists: what ran in it is over, what it asked has nobody to be told.
+     * Records that a process has died, so its runs are over and its calls get no outcome.
      *
-     * @param process {@link ProcessKey} of its name.
+     * @param process the {@link ProcessKey} of the process's name.
      */
     public final void gone(final long process) {
         append(RecordKind.GONE, 0, process, 0, 0, 0, 0, 0);
     }
 
-    /** From now on no sandbox may start or stop. */
+    /** Records the start of a period in which no sandbox may start or stop. */
     public final void warmFrom() {
         append(RecordKind.WARM_FROM, 0, 0, 0, 0, 0, 0, 0);
     }
 
-    /** Sandboxes may start and stop again. */
+    /** Records that sandboxes may start and stop again. */
     public final void warmTo() {
         append(RecordKind.WARM_TO, 0, 0, 0, 0, 0, 0, 0);
     }
 
-    /** Nothing may be open any more: no call, no run. */
+    /** Records a point at which all calls and runs must have finished. */
     public final void quiet() {
         append(RecordKind.QUIET, 0, 0, 0, 0, 0, 0, 0);
     }
 
-    /** Ends this process' part; what comes later is dropped. Idempotent. */
+    /** Closes this process's history. Later records are dropped. Idempotent. */
     @Override
     public abstract void close();
 }

@@ -8,30 +8,27 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The history of one run: a directory with a file of each process start. Files are named after the
- * process, its number with the operating system, and when it began.
+ * The history of one test run: a directory with one file per process start. A file's name consists
+ * of the process's name, PID and start time.
  */
 public final class HistoryDirectory {
-    /** How the names of its files end. */
     public static final String SUFFIX = ".history";
 
     private final Path directory;
 
-    /** The history in this directory. */
     public HistoryDirectory(final Path directory) {
         this.directory = directory;
     }
 
-    /** Where it is. */
     public Path path() {
         return directory;
     }
 
     /**
-     * Begins the part of this process start in a file of its own.
+     * Creates a new history file for this process.
      *
-     * @param name of the process, in which / and the like are replaced for the file's name.
-     * @param log takes one line where records have to be dropped.
+     * @param name the process's name; characters such as / are replaced in the file name.
+     * @param log receives one line if records have to be dropped.
      */
     public HistoryWriter open(
             final SourceKind kind, final String name, final Consumer<String> log) {
@@ -45,7 +42,7 @@ public final class HistoryDirectory {
         return HistoryWriter.create(newFile(directory, name), kind, name, log);
     }
 
-    /** A name for a new file of a process start. */
+    /** Returns a unique path for a new history file of this process. */
     public static Path newFile(final Path directory, final String name) {
         return directory.resolve(
                 name.replaceAll("[^A-Za-z0-9._-]", "_")
@@ -56,7 +53,7 @@ public final class HistoryDirectory {
                         + SUFFIX);
     }
 
-    /** Every file of the history, by name. */
+    /** Returns all history files, sorted by name. */
     public List<Path> files() {
         try (Stream<Path> all = Files.list(directory)) {
             return all.filter(path -> path.getFileName().toString().endsWith(SUFFIX))

@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import org.agrona.IoUtil;
 
 /**
- * The file under a writer: grows by chunks that are filled with zeros before they are mapped, so
- * that a full disk is an error of a write, never a fault of a memory access.
+ * A history file that grows in chunks. Each chunk is zero-filled before it is mapped, so that a
+ * full disk causes a write error instead of a memory access fault.
  */
 final class HistoryFile implements AutoCloseable {
     private static final int ZEROS_LENGTH = 64 << 10;
@@ -36,9 +36,9 @@ final class HistoryFile implements AutoCloseable {
     }
 
     /**
-     * A new file. @throws HistoryException where it is there already, or cannot be made.
+     * Creates a file whose {@code chunkLength} in bytes is a multiple of the record length.
      *
-     * @param chunkLength bytes, a multiple of the length of a record.
+     * @throws HistoryException if the file exists or cannot be created.
      */
     static HistoryFile create(final Path path, final int chunkLength, final long maxLength) {
         try {
@@ -69,8 +69,9 @@ final class HistoryFile implements AutoCloseable {
     }
 
     /**
-     * @return the next chunk, mapped; all zeros. Not thread safe.
-     * @throws IOException where the disk is full or the longest length is reached.
+     * Appends a zero-filled chunk and returns it mapped. Not thread safe.
+     *
+     * @throws IOException if the disk is full or the file has reached its maximum length.
      */
     MappedByteBuffer grow() throws IOException {
         if (length + chunkLength > maxLength) {
@@ -87,12 +88,12 @@ final class HistoryFile implements AutoCloseable {
         return chunk;
     }
 
-    /** Gives back what is behind the last record. */
+    /** Frees the unused space after the last record. */
     void truncate(final long usedLength) {
         try {
             channel.truncate(usedLength);
         } catch (final IOException ignored) {
-            // Zeros stay behind the last record: they are read as its end.
+            // Readers treat the remaining zeros as the end of the file.
         }
     }
 

@@ -1,8 +1,8 @@
 package io.berth.worker.history;
 
 /**
- * Bytes of a history file, little-endian: a header, then records of one size. A record is there
- * when its kind is not 0; the kind is written last. What is behind the last record is zeros.
+ * The little-endian layout of a history file: a header, fixed-size records, then zeros. A record's
+ * kind is written last, so a record is complete if its kind is not 0.
  */
 public final class HistoryLayout {
     public static final long MAGIC = 0x5453494848545242L; // "BRTHHIST"
@@ -16,7 +16,7 @@ public final class HistoryLayout {
     public static final int NAME_LENGTH_OFFSET = 20;
     public static final int PID_OFFSET = 24;
 
-    /** Epoch milliseconds when the file was made, for people. */
+    /** The file's creation time in epoch milliseconds, for information only. */
     public static final int MADE_OFFSET = 32;
 
     /** Records dropped so far; written with release order. */

@@ -10,20 +10,20 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes records into a mapped file. What was told is in the file when the method returns, whatever
- * becomes of this process (not of the machine: nothing is forced to disk); a record that a death
- * interrupts is not there. Times are those of {@link System#nanoTime()}, on Linux CLOCK_MONOTONIC,
- * the same clock for all processes of one machine: histories of several machines must not be mixed.
+ * Writes records to a memory-mapped file. Once a method returns, its record survives a crash of the
+ * process, but not of the machine, since nothing is forced to disk. A partly written record is
+ * ignored. Timestamps come from {@link System#nanoTime()}, which on Linux is CLOCK_MONOTONIC and
+ * shared by all processes of a machine, so histories of different machines must not be mixed.
  *
- * <p>The next chunk of the file is made by a thread of its own. Where the disk is full, or the file
- * has reached its longest length, records are dropped and counted in the file, and one line says
- * so. Thread safe.
+ * <p>A background thread prepares the file's next chunk. If the disk is full or the file has
+ * reached its maximum length, records are dropped and counted in the header, and one line is
+ * logged. Thread safe.
  */
 public final class HistoryWriter extends History {
-    /** Ordinary length of a chunk, in bytes. */
+    /** The default chunk length in bytes. */
     public static final int CHUNK_LENGTH = 1 << 20;
 
-    /** Ordinary longest length of a file, in bytes: 67 million records. */
+    /** The default maximum file length in bytes, enough for 67 million records. */
     public static final long MAX_LENGTH = 4L << 30;
 
     private final HistoryFile file;
@@ -51,12 +51,11 @@ public final class HistoryWriter extends History {
     }
 
     /**
-     * Begins the part of this process.
+     * Creates this process's history file.
      *
-     * @param path of the new file.
-     * @param name of the process, at most 192 bytes.
-     * @param log takes one line, once, where records have to be dropped; from any thread.
-     * @throws HistoryException where the file is there already or cannot be made.
+     * @param name the process's name, at most 192 bytes.
+     * @param log receives a single line, from any thread, if records have to be dropped.
+     * @throws HistoryException if the file exists or cannot be created.
      */
     public static HistoryWriter create(
             final Path path, final SourceKind kind, final String name, final Consumer<String> log) {
@@ -64,10 +63,10 @@ public final class HistoryWriter extends History {
     }
 
     /**
-     * As the other, with its own lengths.
+     * Creates a history file with custom lengths.
      *
-     * @param chunkLength bytes, a power of two from 4,096.
-     * @param maxLength bytes; what would make the file longer is dropped.
+     * @param chunkLength in bytes, a power of two of at least 4,096.
+     * @param maxLength in bytes; records beyond this length are dropped.
      */
     public static HistoryWriter create(
             final Path path,
@@ -120,12 +119,11 @@ public final class HistoryWriter extends History {
         append(RecordKind.OPENED, kind.code(), ProcessKey.of(name), pid, 0, 0, 0, 0);
     }
 
-    /** Where the records are. */
     public Path path() {
         return file.path();
     }
 
-    /** Records that could not be written so far. */
+    /** Returns the number of records that could not be written. */
     public synchronized long dropped() {
         return dropped;
     }
@@ -163,7 +161,7 @@ public final class HistoryWriter extends History {
         }
     }
 
-    /** Release stores are in the order of the machine. */
+    /** Converts to little-endian, since release stores use the native byte order. */
     private static int ordered(final int value) {
         return ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN
                 ? value
@@ -181,7 +179,7 @@ public final class HistoryWriter extends History {
         }
     }
 
-    /** Goes on in the next chunk; makes it here where the grower is late. */
+    /** Switches to the next chunk, and creates it first if the background thread is late. */
     private boolean turn() {
         makeNext();
         final MappedByteBuffer prepared = next;
@@ -195,7 +193,7 @@ public final class HistoryWriter extends History {
         position = 0;
         next = null;
         wantsNext = false;
-        if (former != first) { // the header stays
+        if (former != first) { // the first chunk holds the header
             HistoryFile.unmap(former);
         }
         return true;

@@ -1,10 +1,10 @@
 package io.berth.worker.history;
 
-/** Whose runs at once a limit bounds. Codes are stable. */
+/** The scope of a concurrency limit. Codes are stable. */
 public enum LimitKind {
     /** All runs of a tenant. */
     TENANT(1),
-    /** Runs of a function that has a reservation. */
+    /** The runs of a function that has reserved concurrency. */
     FUNCTION(2);
 
     private final int code;
@@ -13,12 +13,11 @@ public enum LimitKind {
         this.code = code;
     }
 
-    /** As recorded. */
     public int code() {
         return code;
     }
 
-    /** The kind with this code, null: none. */
+    /** Returns the kind with this code, or null. */
     public static LimitKind of(final int code) {
         return switch (code) {
             case 1 -> TENANT;

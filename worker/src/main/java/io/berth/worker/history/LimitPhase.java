@@ -1,10 +1,10 @@
 package io.berth.worker.history;
 
-/** Where the change of a limit is. Codes are stable. */
+/** The progress of a change to a concurrency limit. Codes are stable. */
 public enum LimitPhase {
-    /** The command is about to be sent: from here on both limits may be in force. */
+    /** The command is about to be sent, so either the old or the new limit may apply. */
     ASKED(1),
-    /** The command was answered: from here on this limit alone is in force. */
+    /** The command was acknowledged, so only the new limit applies. */
     IN_FORCE(2);
 
     private final int code;
@@ -13,12 +13,11 @@ public enum LimitPhase {
         this.code = code;
     }
 
-    /** As recorded. */
     public int code() {
         return code;
     }
 
-    /** The phase with this code, null: none. */
+    /** Returns the phase with this code, or null. */
     public static LimitPhase of(final int code) {
         return switch (code) {
             case 1 -> ASKED;

@@ -2,14 +2,14 @@ package io.berth.worker.history;
 
 import java.nio.charset.StandardCharsets;
 
-/** A number for the name of a process or tenant, the same in every process: FNV-1a. */
+/** Hashes the name of a process or tenant with FNV-1a, identically in every process. */
 public final class ProcessKey {
     private static final long OFFSET = 0xcbf29ce484222325L;
     private static final long PRIME = 0x100000001b3L;
 
     private ProcessKey() {}
 
-    /** The number of a name; never 0. */
+    /** Returns the name's hash, which is never 0. */
     public static long of(final String name) {
         long hash = OFFSET;
         for (final byte next : name.getBytes(StandardCharsets.UTF_8)) {

@@ -1,10 +1,10 @@
 package io.berth.worker.history;
 
-/** Kinds of records. Codes are stable; 0 is a record that was not written to its end. */
+/** The kinds of history records. Codes are stable; 0 marks an incomplete record. */
 public enum RecordKind {
-    /** A process begins its part. */
+    /** A process has opened its history file. */
     OPENED(1),
-    /** A process ended its part by itself; what it dropped is told. */
+    /** A process has closed its history file. The record holds the number of dropped records. */
     CLOSED(2),
     ASKED(3),
     PLACED(4),
@@ -22,11 +22,11 @@ public enum RecordKind {
     WARM_FROM(16),
     WARM_TO(17),
     QUIET(18),
-    /** A run that begins under a booking; the others tell its number beside the token. */
+    /** The start of a booked run. Other kinds identify that run by its token and run number. */
     BEGAN_BOOKED(19),
-    /** The caller of a run in a shared sandbox is answered before its end. */
+    /** The caller of a run in a shared sandbox received an outcome before the run finished. */
     GIVEN_UP(20),
-    /** An attempt at a request of an SDK reaches its function. */
+    /** One attempt of an AWS SDK request reached its function. */
     ATTEMPTED(21);
 
     private static final RecordKind[] BY_CODE = new RecordKind[values().length + 1];
@@ -43,12 +43,11 @@ public enum RecordKind {
         this.code = code;
     }
 
-    /** As recorded. */
     public int code() {
         return code;
     }
 
-    /** The kind with this code, null: none. */
+    /** Returns the kind with this code, or null. */
     public static RecordKind of(final int code) {
         return code > 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }

@@ -3,13 +3,13 @@ package io.berth.worker.history;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
-/** A number for the bytes of a result, the same in every process. No defence against malice. */
+/** A non-cryptographic hash of a result's bytes, identical in every process. */
 public final class ResultHash {
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private ResultHash() {}
 
-    /** The number of these bytes; never 0. Allocates nothing. */
+    /** Returns the hash of these bytes, which is never 0. Does not allocate. */
     public static long of(final DirectBuffer buffer, final int offset, final int length) {
         long hash = length + 1;
         int i = 0;
@@ -22,7 +22,7 @@ public final class ResultHash {
         return hash == 0 ? 1 : hash;
     }
 
-    /** The number of these bytes; never 0. */
+    /** Returns the hash of these bytes, which is never 0. */
     public static long of(final byte[] bytes) {
         long hash = bytes.length + 1;
         int i = 0;

@@ -1,6 +1,6 @@
 package io.berth.worker.history;
 
-/** How a run ended by its worker's word (rule 21). Codes are stable. */
+/** A run's outcome as reported by its worker (rule 21). Codes are stable. */
 public enum RunOutcome {
     /** There was no run, or its outcome is not known. */
     NONE(0),
@@ -17,12 +17,11 @@ public enum RunOutcome {
         this.code = code;
     }
 
-    /** As recorded. */
     public int code() {
         return code;
     }
 
-    /** The outcome with this code, null: none. */
+    /** Returns the outcome with this code, or null. */
     public static RunOutcome of(final int code) {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }

@@ -1,10 +1,10 @@
 package io.berth.worker.history;
 
-/** Who wrote a part of a history. Codes are stable. */
+/** The kind of process that wrote a history file. Codes are stable. */
 public enum SourceKind {
     CLIENT(1),
     WORKER(2),
-    /** Whoever strikes processes, sets limits, and says that all must be quiet. */
+    /** The test driver, which injects faults, sets limits and marks when all work must be done. */
     DRILL(3);
 
     private final int code;
@@ -13,12 +13,11 @@ public enum SourceKind {
         this.code = code;
     }
 
-    /** As recorded. */
     public int code() {
         return code;
     }
 
-    /** The kind with this code, null: none. */
+    /** Returns the kind with this code, or null. */
     public static SourceKind of(final int code) {
         return switch (code) {
             case 1 -> CLIENT;

@@ -1,14 +1,14 @@
 package io.berth.worker.history;
 
-/** Why a sandbox is gone. Codes are stable. */
+/** The reason why a sandbox stopped. Codes are stable. */
 public enum StopReason {
-    /** Nobody asked for it. */
+    /** The sandbox stopped without being asked to. */
     BY_ITSELF(0),
-    /** The balancer asked for it. */
+    /** The balancer requested the stop. */
     COMMANDED(1),
-    /** The worker drains. */
+    /** The worker was draining. */
     DRAIN(2),
-    /** The worker was declared dead, and stops all that it holds. */
+    /** The worker was declared dead and stopped all its sandboxes. */
     DEAD(3);
 
     private static final StopReason[] BY_CODE = values();
@@ -19,12 +19,11 @@ public enum StopReason {
         this.code = code;
     }
 
-    /** As recorded. */
     public int code() {
         return code;
     }
 
-    /** The reason with this code, null: none. */
+    /** Returns the reason with this code, or null. */
     public static StopReason of(final int code) {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }

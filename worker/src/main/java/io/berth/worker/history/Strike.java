@@ -1,20 +1,20 @@
 package io.berth.worker.history;
 
-/** What a process can be struck with, apart from the numbers of signals. */
+/** Codes for the faults that a drill injects into a process: signals and network faults. */
 public final class Strike {
-    /** The number of SIGCONT: it goes on. */
+    /** SIGCONT, which resumes the process. */
     public static final int CONT = 18;
 
-    /** The number of SIGSTOP: it stands still. */
+    /** SIGSTOP, which pauses the process. */
     public static final int STOP = 19;
 
-    /** It is cut off from others. */
+    /** A network partition cuts the process off from others. */
     public static final int CUT = 1_001;
 
-    /** It is reached again. */
+    /** The network fault is over, and the process is reachable again. */
     public static final int HEALED = 1_002;
 
-    /** Messages to and from it are lost or reordered. */
+    /** Messages to and from the process are lost or reordered. */
     public static final int LOSSY = 1_003;
 
     private Strike() {}

@@ -1,5 +1,5 @@
 /**
- * What a process sees, recorded as it happens: workers write it where {@code
- * berth.worker.history.dir} is set, drills and their clients in the same form.
+ * Event histories for the correctness checker. Workers record one if {@code
+ * berth.worker.history.dir} is set; drills and their clients use the same format.
  */
 package io.berth.worker.history;
