@@ -38,9 +38,9 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Main class of a worker: one argument, the path of its properties file. SIGTERM drains it. Exit
- * codes: 0 after a graceful stop, 1 unexpected, 2 configuration, 3 port or directory in use, 4 to 7
- * as in {@link HaltReason}, 8 a function has called System.exit.
+ * The worker's main class. Its only argument is the path of a properties file. SIGTERM drains the
+ * worker. Exit codes: 0 graceful stop, 1 unexpected error, 2 invalid configuration, 3 port or
+ * directory in use, 4 to 7 as in {@link HaltReason}, 8 a function called System.exit.
  */
 public final class BerthWorker {
     private static final int UNEXPECTED = 1;
@@ -134,10 +134,7 @@ public final class BerthWorker {
         return exitCode;
     }
 
-    /**
-     * From here on what is printed goes to the logs of functions; the worker's own log has the
-     * streams of before.
-     */
+    /** Redirects System.out and System.err to the function logs. The worker's log is unaffected. */
     private static FunctionLogs functionLogs(final WorkerContext context, final ProcessLog log) {
         final FunctionLogs logs = new FunctionLogs(context.functionLogDir());
         try {
@@ -210,7 +207,7 @@ public final class BerthWorker {
                             + agent.runningFunctions());
             return UNEXPECTED;
         } catch (final RuntimeException | Error problem) {
-            final StackTraceElement[] trace = problem.getStackTrace(); // a JVM may leave it out
+            final StackTraceElement[] trace = problem.getStackTrace(); // the JVM may omit the trace
             log.accept("ends: " + problem + (trace.length == 0 ? "" : " at " + trace[0]));
             return UNEXPECTED;
         }
@@ -219,7 +216,7 @@ public final class BerthWorker {
         return reason.exitCode();
     }
 
-    /** SIGTERM and the like: the process ends when the drain has, with its exit code. */
+    /** Drains the worker on JVM shutdown (SIGTERM), then halts with the drain's exit code. */
     private void onShutdown(final WorkerContext context, final WorkerAgent agent) {
         if (ended) {
             return;

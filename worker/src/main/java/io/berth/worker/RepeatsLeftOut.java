@@ -3,7 +3,7 @@ package io.berth.worker;
 import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
 
-/** Says the first line of an error once, not every time that it comes again. */
+/** Logs the first line of each error, and suppresses consecutive duplicates. */
 final class RepeatsLeftOut implements ErrorHandler {
     private final Consumer<String> log;
     private String last = "";
@@ -19,9 +19,8 @@ final class RepeatsLeftOut implements ErrorHandler {
         accept(end < 0 ? text : text.substring(0, end));
     }
 
-    /** One line, said unless the one before was of its kind. */
+    /** Logs a line unless it differs from the previous line only in its numbers. */
     void accept(final String line) {
-        // Numbers in such lines differ each time: connections, correlation ids, times.
         final String kind = line.replaceAll("\\d+", "#");
         if (!kind.equals(last)) {
             last = kind;

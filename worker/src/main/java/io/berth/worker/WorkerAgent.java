@@ -33,22 +33,23 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * The work of the worker's thread, which is whichever thread runs its duty cycle: media driver and
- * Aeron client (both by invoker), the session with the balancer, payloads, sandboxes and the
- * protocol. Only {@link #requestDrain} may be called from another thread.
+ * The worker's main loop, run by whichever thread holds its duty cycle. It drives the media driver,
+ * the Aeron client, the balancer session, payloads, sandboxes and the protocol. Only {@link
+ * #requestDrain} may be called from another thread.
  */
 public final class WorkerAgent implements Agent {
     private static final long PUBLISH_INTERVAL_NS = 20_000_000L;
 
-    /** Where nothing happens but heartbeats. */
+    /** The interval for publishing counters while the worker is idle. */
     private static final long REST_PUBLISH_INTERVAL_NS = 250_000_000L;
 
-    /** The session is kept alive about once a second. */
+    /** The longest idle wait, well below the session's keep-alive interval of about a second. */
     private static final long LONGEST_WAIT_NS = 250_000_000L;
 
     /**
-     * An attempt that a node has swallowed is not to outlast what is left of the short grace: that
-     * is over 5.5 s after the last answer, and another session is sought 2.7 s after it.
+     * The timeout of an urgent connection attempt. An attempt that a node ignores must not outlast
+     * the balancer's short grace period, which ends 5.5 s after the last response. The worker
+     * starts to reconnect 2.7 s after that response.
      */
     private static final long HASTY_ATTEMPT_NS = 1_000_000_000L;
 
@@ -74,12 +75,7 @@ public final class WorkerAgent implements Agent {
     private boolean hasNews;
     private long publishedNs;
 
-    /**
-     * @param driver invoker of the embedded media driver.
-     * @param aeron client that uses an invoker.
-     * @param errors counted by whoever handles errors of driver and client.
-     * @param log takes one line for people, from any thread.
-     */
+    /** Creates an agent without history, function logs or process sandboxes. */
     public WorkerAgent(
             final WorkerContext context,
             final AgentInvoker driver,
@@ -90,14 +86,14 @@ public final class WorkerAgent implements Agent {
     }
 
     /**
-     * @param driver invoker of the embedded media driver.
-     * @param aeron client that uses an invoker.
-     * @param errors counted by whoever handles errors of driver and client.
-     * @param log takes one line for people, from any thread.
-     * @param history takes what this worker does; whoever gives it closes it.
-     * @param waker wakes the thread that works, which may wait; called from any thread.
-     * @param functionLogs take what functions print, null: it goes where the worker's output goes.
-     * @param processes starts functions in processes, null: none run here.
+     * @param driver the invoker of the embedded media driver.
+     * @param aeron a client that uses an invoker.
+     * @param errors incremented by the error handler of the driver and the client.
+     * @param log receives log lines from any thread.
+     * @param history records this worker's actions; the caller closes it.
+     * @param waker wakes the worker's thread; called from any thread.
+     * @param functionLogs receives function output, or null to use the worker's output.
+     * @param processes starts function processes, or null if this worker runs none.
      */
     public WorkerAgent(
             final WorkerContext context,
@@ -158,7 +154,7 @@ public final class WorkerAgent implements Agent {
         sandboxListener = protocol;
     }
 
-    /** Has the load measured. Call it before the first {@link #doWork}. */
+    /** Enables load measurement. Must be called before the first {@link #doWork}. */
     void measureBy(final LoadMeter newMeter) {
         meter = newMeter;
         sandboxListener = meter.observing(protocol);
@@ -172,7 +168,7 @@ public final class WorkerAgent implements Agent {
         int work = link.poll(nowNs);
         work += introduction.poll(nowNs);
         if (aeron.isClosed()) {
-            // Nothing comes back from here: a process that goes on would reach nobody for ever.
+            // A closed Aeron client never recovers, so the process must exit.
             throw new IllegalStateException(
                     "the Aeron client is closed: this process was paused for too long, or its"
                             + " media driver failed");
@@ -197,9 +193,7 @@ public final class WorkerAgent implements Agent {
         return driven + work;
     }
 
-    /**
-     * @return how long the worker's thread may wait when nothing happens. On that thread.
-     */
+    /** Returns how long the worker's thread may wait while idle. Worker thread only. */
     public long longestWaitNs() {
         if (!link.isSettled() || introduction.isUnderWay() || drainRequested) {
             return WaitingIdleStrategy.SHORT_NS;
@@ -230,36 +224,28 @@ public final class WorkerAgent implements Agent {
         CloseHelper.quietClose(aeron);
     }
 
-    /** Begins a graceful stop; any thread. */
+    /** Starts a graceful stop. Thread safe. */
     public void requestDrain() {
         drainRequested = true;
         waker.run();
     }
 
-    /**
-     * @return names of the functions that run at the moment. On the worker's thread.
-     */
+    /** Returns the names of the functions that are running now. Worker thread only. */
     List<String> runningFunctions() {
         return sandboxes.runningFunctions();
     }
 
-    /**
-     * @return whether the cell has taken this worker in. On the worker's thread.
-     */
+    /** Returns whether this worker is registered with the cluster. Worker thread only. */
     boolean isRegistered() {
         return protocol.state() == RegistrationState.REGISTERED;
     }
 
-    /**
-     * @return why the worker is done, null: it is not. On the worker's thread.
-     */
+    /** Returns why the worker has halted, or null while it runs. Worker thread only. */
     public HaltReason haltReason() {
         return haltReason;
     }
 
-    /**
-     * @return the protocol, to be read on the worker's thread.
-     */
+    /** Returns the protocol, which only the worker's thread may read. */
     WorkerProtocol protocol() {
         return protocol;
     }

@@ -24,24 +24,22 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Everything that a worker is configured with, validated.
+ * A worker's validated configuration.
  *
- * @param endpoint where it takes payloads.
+ * @param endpoint the address at which the worker receives payloads.
  * @param ingressEndpoints {@code 0=host:port,1=host:port,…}.
- * @param aeronDir directory of the embedded media driver.
- * @param codeDir against which relative paths of jars count.
- * @param pairFile with the key pair of the worker, null: it has shared keys alone.
- * @param minShmBytes space that must be free where the media driver's directory is; negative: what
- *     it takes until the first call.
- * @param spins whether the worker's thread never waits.
- * @param pausesNs for benchmarks: nodes, callers and this process may stand still together for so
- *     long without losing their sessions.
- * @param maxCallers callers with streams to this worker at a time.
- * @param httpAddress where metrics are served, null: nowhere.
- * @param historyDir where each start writes a file of what it sees, null: nowhere.
- * @param functionLogDir where what functions print goes.
- * @param processes how functions run in processes.
- * @param load what replaces measurements of the CPUs.
+ * @param aeronDir the directory of the embedded media driver.
+ * @param codeDir the base directory for relative jar paths.
+ * @param pairFile the file with the worker's key pair, or null if it has only shared keys.
+ * @param minShmBytes the free space required for {@code aeronDir}; if negative, enough for one
+ *     call.
+ * @param spins whether the worker's thread busy-spins.
+ * @param pausesNs for benchmarks: how long all processes may pause without losing their sessions.
+ * @param maxCallers the maximum number of callers connected at a time.
+ * @param httpAddress the address that serves metrics, or null.
+ * @param historyDir the directory for history files, one per process start, or null.
+ * @param functionLogDir the directory for function output.
+ * @param load overrides for the CPU measurements.
  */
 public record WorkerContext(
         WorkerSettings settings,
@@ -68,16 +66,16 @@ public record WorkerContext(
     private static final int MAX_SANDBOXES = 1 << 16;
 
     /**
-     * Reads a properties file with its overrides. @throws WorkerStartException with one clear line.
+     * Reads a properties file with its overrides.
+     *
+     * @throws WorkerStartException with a one-line message.
      */
     public static WorkerContext load(final Path file) {
         return load(file, line -> {});
     }
 
     /**
-     * As {@link #load(Path)}.
-     *
-     * @param log hears what has no effect, then which values are in force and where they are from.
+     * @param log receives warnings about ignored settings, then the effective values and sources.
      */
     static WorkerContext load(final Path file, final Consumer<String> log) {
         try {
@@ -146,7 +144,7 @@ public record WorkerContext(
         return context;
     }
 
-    /** As its file has it now; null: the worker has no pair. */
+    /** Reads the worker's key pair from its file, or returns null if none is configured. */
     Identity identity() {
         return pairFile == null ? null : Identity.load(pairFile);
     }
@@ -203,7 +201,7 @@ public record WorkerContext(
                 });
     }
 
-    /** More than a cell takes was accepted once: the worker starts, and is let in. */
+    /** Clamps a value above the cluster's limit, since earlier versions accepted such values. */
     private static int maxSandboxes(final ProcessProperties properties) {
         final String key = "berth.worker.max.sandboxes";
         final int given = properties.number(key, 1_000, 1, 100_000);

@@ -15,15 +15,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
-/**
- * Counters of a worker in the CnC file of its media driver; type ids and labels are a stable
- * interface.
- */
+/** The worker's counters in its media driver's CnC file. Type IDs and labels are stable. */
 final class WorkerCounters implements AutoCloseable {
     private static final int FIRST_TYPE_ID = 5101;
 
     /**
-     * @param copy for other threads, which may outlive the memory of the counter.
+     * @param copy the value for other threads, which may read it after the counter is unmapped.
      */
     private record Entry(String label, Counter counter, AtomicLong copy, LongSupplier source) {}
 
@@ -84,7 +81,6 @@ final class WorkerCounters implements AutoCloseable {
         add("berth-worker-booked-runs", () -> counts.bookedRuns);
     }
 
-    /** Brings the counters up to date. */
     void publish(final long nowNs) {
         heapUse.poll(nowNs);
         for (int i = 0, size = entries.size(); i < size; i++) {
@@ -96,12 +92,12 @@ final class WorkerCounters implements AutoCloseable {
         publishedNs = nowNs;
     }
 
-    /** By label, as last published; any thread. */
+    /** Returns the last published values by label. Thread safe. */
     Map<String, Long> values() {
         return entries.stream().collect(Collectors.toMap(Entry::label, entry -> entry.copy.get()));
     }
 
-    /** Since they were last published; any thread. */
+    /** Returns the time since the counters were last published. Thread safe. */
     long ageNs() {
         return System.nanoTime() - publishedNs;
     }

@@ -19,12 +19,12 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
-/** The embedded media driver and the client of it, both run by the worker's thread. */
+/** The embedded media driver and its Aeron client, both run by the worker's thread. */
 final class WorkerDriver implements AutoCloseable {
     private static final int PAYLOAD_TERM_LENGTH = 1 << 20;
     private static final int IPC_TERM_LENGTH = 64 << 10;
 
-    /** Of its session, and of the first caller: three terms each way. */
+    /** The bytes needed for the balancer session and the first caller: three terms each way. */
     private static final long FIRST_STREAMS_LENGTH = 6 * (128 << 10) + 6 * PAYLOAD_TERM_LENGTH;
 
     private final AtomicLong errors = new AtomicLong();
@@ -72,12 +72,11 @@ final class WorkerDriver implements AutoCloseable {
         return driver;
     }
 
-    /** With which the thread that runs the driver waits. */
+    /** Returns the waiter on which the driver's thread blocks while idle. */
     SocketWaiter waiter() {
         return waiter;
     }
 
-    /** The duty cycle that runs the driver. */
     DutyCycle cycle() {
         return cycle;
     }

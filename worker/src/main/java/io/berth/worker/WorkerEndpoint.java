@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a worker takes payloads.
+ * The addresses at which a worker receives payloads.
  *
- * @param told address and port that callers are told.
- * @param host IP literal that it binds, with the same port and the next one.
- * @param home IP literal of this machine for its own sessions.
+ * @param told the address and port that are advertised to callers.
+ * @param host the IP literal to which the worker binds {@code port} and the next port.
+ * @param home the local IP literal that the worker uses for its sessions with the nodes.
  */
 public record WorkerEndpoint(String told, String host, int port, String home) {
     private static final String KEY = "berth.worker.endpoint";
@@ -54,7 +54,7 @@ public record WorkerEndpoint(String told, String host, int port, String home) {
         return new WorkerEndpoint(told, bound, port, home);
     }
 
-    /** Address and port that it binds. */
+    /** Returns the bind address as {@code host:port}. */
     String bound() {
         return host + ':' + port;
     }

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Metrics and health of a worker, from the counters that its thread publishes anyway. Any thread.
- */
+/** Derives a worker's metrics and health from its published counters. Thread safe. */
 final class WorkerMonitor implements Monitored {
     private static final long READY_STILL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long LIVE_STILL_NS = TimeUnit.SECONDS.toNanos(60);
@@ -62,11 +60,11 @@ final class WorkerMonitor implements Monitored {
     @Override
     public String whyNotReady() {
         if (counters == null) {
-            return "it starts";
+            return "it is starting";
         }
         final Map<String, Long> values = counters.values();
         if (values.get("berth-worker-draining") != 0) {
-            return "it ends";
+            return "it is draining";
         }
         final String fault = meter.fault();
         if (fault != null) {

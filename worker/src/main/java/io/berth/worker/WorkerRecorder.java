@@ -12,13 +12,12 @@ import io.berth.worker.history.StreamHash;
 import io.berth.worker.protocol.WorkerObserver;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** Records what a worker decides. */
+/** Records a worker's sandbox and run events in a {@link History}. */
 public final class WorkerRecorder implements WorkerObserver {
     private final History history;
     private final long worker;
     private final Long2ObjectHashMap<StreamHash> streams = new Long2ObjectHashMap<>();
 
-    /** Of the worker with this name. */
     public WorkerRecorder(final History history, final String name) {
         this.history = history;
         worker = ProcessKey.of(name);

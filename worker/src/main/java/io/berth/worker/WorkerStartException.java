@@ -1,13 +1,13 @@
 package io.berth.worker;
 
-/** A worker can't start; the message is the one line that its operator needs. */
+/** Thrown if a worker cannot start. The message is one line for the operator. */
 public final class WorkerStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** A value of the configuration is missing or not allowed. */
+    /** The exit code for a missing or invalid configuration value. */
     static final int CONFIGURATION = 2;
 
-    /** Something of the machine that the worker needs is taken or missing. */
+    /** The exit code for a host resource, such as a port, that is in use or missing. */
     static final int RESOURCE = 3;
 
     private final int exitCode;
@@ -25,9 +25,6 @@ public final class WorkerStartException extends RuntimeException {
         return new WorkerStartException(RESOURCE, message);
     }
 
-    /**
-     * @return exit code for the process.
-     */
     public int exitCode() {
         return exitCode;
     }

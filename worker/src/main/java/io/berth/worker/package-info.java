@@ -1,5 +1,5 @@
 /**
- * The worker's process: {@link io.berth.worker.BerthWorker} starts it, {@link
- * io.berth.worker.WorkerAgent} is its thread.
+ * The worker process. {@link io.berth.worker.BerthWorker} is its main class, and {@link
+ * io.berth.worker.WorkerAgent} its main loop.
  */
 package io.berth.worker;

@@ -20,7 +20,7 @@ import java.util.function.LongFunction;
 
 /** The connections of the control service, all on one thread. */
 final class ControlConnections {
-    // Their product is what strangers can make a worker hold.
+    // The product of these two limits caps the memory that unauthenticated peers can occupy.
     static final int MOST = 2_048;
     static final int MAX_QUESTION_BYTES = 16 << 10;
 

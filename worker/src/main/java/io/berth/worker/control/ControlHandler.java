@@ -26,9 +26,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
-/** One connection, with one question at a time: GET gives a challenge, POST asks a route. */
+/** Serves one connection, one request at a time. GET returns a challenge; POST queries a route. */
 final class ControlHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
-    /** To read an answer and to prove the next question. */
+    /** The seconds that a peer has to read a response and send its next authenticated query. */
     private static final long PATIENCE_S = 60;
 
     private static final int CHUNK_BYTES = 64 << 10;
@@ -118,7 +118,7 @@ final class ControlHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
                 new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         HttpUtil.setContentLength(head, answer.length);
         context.write(head);
-        // In parts, or each slow reader would have a copy of the whole.
+        // Send in chunks, or each slow reader would hold a copy of the whole response.
         context.writeAndFlush(
                 new HttpChunkedInput(
                         new ChunkedStream(new ByteArrayInputStream(answer), CHUNK_BYTES)));

@@ -10,10 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.agrona.CloseHelper;
 
-/**
- * Serves nodes by HTTP. Until the first one asks, it is a thread that waits for a connection: the
- * library is not even loaded.
- */
+/** Serves the nodes' queries over HTTP. Netty is not loaded until the first node connects. */
 public final class WorkerControl implements AutoCloseable {
     private static final int BACKLOG = 1_024;
     private static final long RETRY_MS = 100;
@@ -26,10 +23,10 @@ public final class WorkerControl implements AutoCloseable {
     private ServerSocketChannel server;
 
     /**
-     * Starts to serve. A worker whose port can't be had runs without.
+     * Starts the service. If the port cannot be bound, the worker runs without the service.
      *
-     * @param keys that certify placements, by id; null for an unknown one. Asked from any thread.
-     * @param routes by path.
+     * @param keys returns the placement-signing key for an ID, or null; called from any thread.
+     * @param routes the routes by URL path.
      */
     public WorkerControl(
             final InetSocketAddress address,
@@ -66,7 +63,7 @@ public final class WorkerControl implements AutoCloseable {
                 connections.serve(socket);
             } catch (final IOException | RuntimeException | OutOfMemoryError closedOrShort) {
                 CloseHelper.quietClose(socket);
-                acceptor.pause(RETRY_MS); // a handler may have taken all memory or descriptors
+                acceptor.pause(RETRY_MS); // a function may have exhausted memory or descriptors
             }
         }
         if (connections != null) {

@@ -2,15 +2,16 @@ package io.berth.worker.control;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Answers one kind of question of nodes. The same question may come twice. */
+/** Handles one kind of query from the nodes. A query may arrive twice. */
 @FunctionalInterface
 public interface WorkerRoute {
     /**
-     * Called on the one thread of the service, so it must not block.
+     * Handles a query on the service's only thread, so it must not block.
      *
      * @param question at most 16 KiB.
-     * @return completed from any thread, after any time; cancelled when the node hangs up. Its
-     *     bytes are not copied. Of a failure, the node is told the message.
+     * @return the response, whose bytes are not copied. Any thread may complete it at any time; it
+     *     is cancelled if the node disconnects. On failure the node receives the exception's
+     *     message.
      */
     CompletableFuture<byte[]> answer(byte[] question);
 }

@@ -1,2 +1,2 @@
-/** The control service of a worker: what only it knows, told to nodes over TCP. */
+/** The worker's control service, through which nodes query worker-local state over TCP. */
 package io.berth.worker.control;

@@ -4,7 +4,7 @@ import io.berth.client.transport.ClusterLinkHandler;
 import io.berth.worker.protocol.WorkerProtocol;
 import org.agrona.DirectBuffer;
 
-/** Hands what becomes of the session with the balancer, and what it says, to the protocol. */
+/** Forwards the balancer session's events and messages to the worker's protocol. */
 public final class BalancerAdapter implements ClusterLinkHandler {
     private final WorkerProtocol protocol;
 

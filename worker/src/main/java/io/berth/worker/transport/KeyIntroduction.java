@@ -21,15 +21,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Shows the leader that this worker has its key, on each session before the protocol hears of it
- * and says Hello: a worker with a key that the nodes lack would draw calls and refuse each. A
- * released leader does not answer; then the Hello follows all the same. One thread.
+ * Proves to the leader that this worker has the right key, on each new session and before the
+ * protocol sends Hello. A worker whose key the nodes lack would attract calls and reject them all.
+ * A leader of an older release does not respond, and the Hello then follows anyway. Not thread
+ * safe.
  */
 public final class KeyIntroduction implements ClusterLinkHandler {
     private static final long REPEAT_NS = 250_000_000L;
     private static final long RETRY_REFUSED_NS = 2_000_000_000L;
 
-    /** After so many a leader that has not answered any is a released one. */
+    /** After this many unanswered proofs, the leader is assumed to run an older release. */
     private static final int MAX_UNANSWERED = 2;
 
     private static final int MAX_KEYS = 16;
@@ -61,11 +62,11 @@ public final class KeyIntroduction implements ClusterLinkHandler {
     private long nextSendNs;
 
     /**
-     * @param next hears of a session once the leader has found the key to be the same.
-     * @param refusals told a line each time that the leader has another one, or none, and when that
-     *     is over.
-     * @param pair with which the session was asked for; gives null where the worker has none.
-     * @param verifier is told the keys of the nodes.
+     * @param next is notified of a session once the leader has accepted the key.
+     * @param refusals receives a log line when the leader rejects the key, and when it accepts
+     *     again.
+     * @param pair supplies the key pair that opened the session, or null if the worker has none.
+     * @param verifier receives the nodes' public keys.
      */
     public KeyIntroduction(
             final ClusterLinkHandler next,
@@ -83,31 +84,27 @@ public final class KeyIntroduction implements ClusterLinkHandler {
     }
 
     /**
-     * Before the first session.
+     * Sets the link. Must be called before the first session.
      *
-     * @param newReconnect gives the session up for another.
+     * @param newReconnect closes the session and opens a new one.
      */
     public void connect(final MessageOffer newLink, final Runnable newReconnect) {
         link = newLink;
         reconnect = newReconnect;
     }
 
-    /**
-     * @return whether it waits for an answer, or to ask again.
-     */
+    /** Returns whether the key check is awaiting a response or a retry. */
     public boolean isUnderWay() {
         return isConnected && !isIntroduced;
     }
 
-    /**
-     * @return 1 where something was done, else 0.
-     */
+    /** Sends or retries the key proof when due. Returns the work count, 0 or 1. */
     public int poll(final long nowNs) {
         if (!isUnderWay() || nowNs - nextSendNs < 0) {
             return 0;
         }
         if (isRefused && pair.get() != null && isAnswered) {
-            reconnect.run(); // only a new session shows a key that was added meanwhile
+            reconnect.run(); // a key added meanwhile takes effect only in a new session
         } else if (unanswered >= MAX_UNANSWERED && answeredTerm != term) {
             introduced(nowNs);
         } else if (link.offer(buffer, 0, encode())) {
@@ -244,7 +241,7 @@ public final class KeyIntroduction implements ClusterLinkHandler {
                             : "refused: berth.keys.file of the nodes has another key for this worker");
         }
         if (isIntroduced) {
-            reconnect.run(); // the answer came too late
+            reconnect.run(); // the rejection arrived after the protocol started
         } else {
             nextSendNs = nowNs + RETRY_REFUSED_NS;
         }

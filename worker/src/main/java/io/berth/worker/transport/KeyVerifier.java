@@ -9,7 +9,7 @@ import io.berth.worker.protocol.PlacementVerifier;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** Checks certificates with the keys of one worker (rule 39). One thread. */
+/** Verifies the MAC of each placement with this worker's keys (rule 39). Single-threaded. */
 public final class KeyVerifier implements PlacementVerifier {
     private final KeyFile keys;
     private final String workerName;
@@ -17,7 +17,7 @@ public final class KeyVerifier implements PlacementVerifier {
     private final PlacementMac mac = new PlacementMac();
     private final byte[] certificate = new byte[PlacementMac.MAC_LENGTH];
 
-    /** Replaced, never changed. */
+    /** The keys agreed with the nodes, by key ID. The map is copied on write. */
     private volatile Long2ObjectHashMap<Agreed> agreed = new Long2ObjectHashMap<>();
 
     private record Agreed(PublicKey own, PublicKey node, byte[] key) {}
@@ -28,8 +28,8 @@ public final class KeyVerifier implements PlacementVerifier {
     }
 
     /**
-     * Agrees on a key with each of the nodes, and forgets those of other nodes. What was agreed
-     * with an earlier pair of this worker stays: placements under way have it.
+     * Derives a shared key with each given node, and drops the keys of other nodes. Keys derived
+     * from this worker's earlier key pairs stay, because placements in flight are signed with them.
      */
     void agree(final Identity own, final List<PublicKey> nodes) {
         final Long2ObjectHashMap<Agreed> next = new Long2ObjectHashMap<>(agreed);
@@ -46,7 +46,7 @@ public final class KeyVerifier implements PlacementVerifier {
         agreed = next;
     }
 
-    /** From any thread. Null: this worker has no such key. */
+    /** Returns the key with this ID, or null if this worker has none. Thread safe. */
     public byte[] key(final long keyId) {
         final Agreed ofPair = agreed.get(keyId);
         return ofPair == null ? keys.key(workerName, keyId) : ofPair.key;

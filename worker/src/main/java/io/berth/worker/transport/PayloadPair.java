@@ -9,9 +9,9 @@ import io.berth.client.transport.StreamPair;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
-/** The way from one caller and the way back to it (rule 41). */
+/** One caller's request stream and the response stream back to it (rule 41). */
 final class PayloadPair {
-    /** An answer waits this long for the way back to stand. */
+    /** How long a response waits for the response stream to connect. */
     private static final long CONNECT_NS = 5_000_000_000L;
 
     final long id;
@@ -42,14 +42,11 @@ final class PayloadPair {
                                     kind, endpoint, image.correlationId()),
                             kind.toClient);
         } catch (final RuntimeException ignored) {
-            failed = true; // a caller that asked for no way back gets no answer
+            failed = true; // a caller without a response channel gets no response
         }
     }
 
-    /**
-     * @return false when it can't be sent now and may be later; true when sent, or when nobody will
-     *     ever take it.
-     */
+    /** Returns false if the send should be retried, or true if it succeeded or never can. */
     boolean send(final long nowNs, final DirectBuffer buffer, final int length) {
         lastUsedNs = nowNs;
         if (failed || image.isClosed()) {
@@ -69,7 +66,7 @@ final class PayloadPair {
         return position == Publication.CLOSED || position == Publication.MAX_POSITION_EXCEEDED;
     }
 
-    /** False only if a send would meet back pressure. */
+    /** Returns false only if a send would meet back pressure. */
     boolean hasRoom() {
         return publication == null
                 || publication.availableWindow() > 0
@@ -84,7 +81,7 @@ final class PayloadPair {
         failed = true;
     }
 
-    /** The way back is made in the background. */
+    /** Returns whether the response publication, which is added asynchronously, exists yet. */
     private boolean isOpen() {
         if (publication == null) {
             try {

@@ -16,9 +16,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The pairs of streams of one kind: a subscription at the worker's endpoint and, for each caller, a
- * response channel, so that nothing is ever sent to an address that a caller names (rule 41). At
- * most {@code maxPairs} callers at a time; the least recently used makes room. One thread.
+ * The callers' stream pairs of one kind: a subscription at the worker's endpoint, and an Aeron
+ * response channel per caller, so that nothing is sent to an address that a caller chooses (rule
+ * 41). Above {@code maxPairs} callers, the least recently used is evicted. Not thread safe.
  */
 final class PayloadPairs implements AutoCloseable {
     private static final int FRAGMENT_LIMIT = 32;
@@ -41,8 +41,7 @@ final class PayloadPairs implements AutoCloseable {
     private long tooLong;
 
     /**
-     * @param endpoint IP literal and port; the next port is the control port of the answers.
-     * @param maxPairs callers at a time.
+     * @param endpoint an IP literal and port; the next port is the responses' control port.
      */
     PayloadPairs(
             final StreamPair kind,
@@ -65,7 +64,7 @@ final class PayloadPairs implements AutoCloseable {
                         departed::addLast);
     }
 
-    /** Takes what has arrived. @return how much that was. */
+    /** Handles new and closed connections and incoming messages. Returns the fragments read. */
     int poll() {
         for (Image image = departed.pollFirst(); image != null; image = departed.pollFirst()) {
             remove(pairs.get(image.correlationId()));
@@ -76,28 +75,22 @@ final class PayloadPairs implements AutoCloseable {
         return subscription.poll(fragments, FRAGMENT_LIMIT);
     }
 
-    /**
-     * @return callers that have a way back.
-     */
+    /** Returns the number of connected callers. */
     int pairs() {
         return pairs.size();
     }
 
-    /**
-     * @return callers that had to make room for others.
-     */
+    /** Returns the number of callers evicted at the connection limit. */
     long evictions() {
         return evictions;
     }
 
-    /**
-     * @return messages given up in the middle, as no message is that long.
-     */
+    /** Returns the number of oversized messages that were dropped during reassembly. */
     long tooLong() {
         return tooLong;
     }
 
-    /** Null: that caller has none of these. */
+    /** Returns the caller's stream pair of this kind, or null. */
     PayloadPair find(final long replyTo) {
         return pairs.get(replyTo);
     }
@@ -109,7 +102,7 @@ final class PayloadPairs implements AutoCloseable {
         CloseHelper.quietClose(subscription);
     }
 
-    // ---- callers come and go
+    // ---- connections
 
     private void add(final Image image) {
         if (image.isClosed()) {
@@ -149,7 +142,7 @@ final class PayloadPairs implements AutoCloseable {
 
     private void onFragment(
             final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        // Who had to make room is not heard any more: there is no way back to it.
+        // Ignore evicted callers, which can no longer receive a response.
         if (pairs.containsKey(((Image) header.context()).correlationId())) {
             assembler.onFragment(buffer, offset, length, header);
         }

@@ -7,9 +7,9 @@ import io.berth.worker.protocol.WorkerProtocol;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
-/** Takes payloads and gives results, small messages before chunks (rule 42). One thread. */
+/** Receives payloads and sends results, small messages before chunks (rule 42). Not thread safe. */
 public final class PayloadServer implements AutoCloseable {
-    /** Callers at a time, by default. */
+    /** The default limit on connected callers. */
     public static final int DEFAULT_MAX_PAIRS = 64;
 
     private final NanoClock clock;
@@ -17,8 +17,8 @@ public final class PayloadServer implements AutoCloseable {
     private final PayloadPairs bulk;
 
     /**
-     * @param endpoint IP literal and port; the next port is the control port of the answers.
-     * @param maxPairs callers at a time.
+     * @param endpoint an IP literal and port; the next port is the responses' control port.
+     * @param maxPairs the maximum number of connected callers.
      */
     public PayloadServer(
             final Aeron aeron,
@@ -31,22 +31,22 @@ public final class PayloadServer implements AutoCloseable {
         bulk = new PayloadPairs(StreamPair.BULK, aeron, protocol, clock, endpoint, maxPairs);
     }
 
-    /** Takes what has arrived. @return how much that was. */
+    /** Handles incoming messages, and returns the number of fragments read. */
     public int poll() {
         return small.poll() + bulk.poll();
     }
 
-    /** Callers that have a way back. */
+    /** Returns the number of connected callers. */
     public int pairs() {
         return small.pairs();
     }
 
-    /** Callers that had to make room for others. */
+    /** Returns the number of callers evicted at the connection limit. */
     public long evictions() {
         return small.evictions();
     }
 
-    /** Messages given up in the middle, as no message is that long. */
+    /** Returns the number of oversized messages that were dropped during reassembly. */
     long tooLong() {
         return small.tooLong() + bulk.tooLong();
     }

@@ -13,10 +13,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
-/**
- * What the protocol says, brought to the balancer's session, to the payload server, or to the
- * process.
- */
+/** Routes the protocol's output to the balancer session, the payload server or the process. */
 public final class WorkerTransport implements WorkerOutput {
     private final NanoClock clock;
     private final Consumer<HaltReason> halt;
@@ -25,8 +22,8 @@ public final class WorkerTransport implements WorkerOutput {
     private PayloadServer payloads;
 
     /**
-     * @param halt told once when the process has to end.
-     * @param refusals told a line each time that the balancer refuses this worker.
+     * @param halt called once when the process must exit.
+     * @param refusals receives a log line each time the balancer rejects this worker.
      */
     public WorkerTransport(
             final NanoClock clock,
@@ -37,7 +34,7 @@ public final class WorkerTransport implements WorkerOutput {
         this.refusals = refusals;
     }
 
-    /** The parts need the protocol that needs this: call before the protocol is polled. */
+    /** Sets the links, which are created after the protocol. Call before the first poll. */
     public void connect(final ClusterLink balancerLink, final PayloadServer payloadServer) {
         link = balancerLink;
         payloads = payloadServer;
@@ -69,8 +66,8 @@ public final class WorkerTransport implements WorkerOutput {
     }
 
     /**
-     * Tells the balancer why a sandbox did not start; no part of the protocol, which goes on
-     * without it. @return whether it left.
+     * Reports to the balancer why a sandbox did not start. The protocol does not depend on this
+     * message. Returns whether it was sent.
      */
     public boolean startProblem(
             final long functionId,

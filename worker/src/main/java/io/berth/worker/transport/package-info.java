@@ -1,2 +1,2 @@
-/** Between the worker's protocol and Aeron: sessions, codecs, payload streams. One thread. */
+/** Connects the worker's protocol to Aeron sessions and payload streams. Single-threaded. */
 package io.berth.worker.transport;
