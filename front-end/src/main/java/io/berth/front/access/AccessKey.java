@@ -5,14 +5,14 @@ import java.time.Instant;
 import java.util.HexFormat;
 
 /**
- * What a client of Lambda's API signs with, and the tenant that it names.
+ * The credentials with which a client signs Lambda API requests, and their tenant.
  *
- * @param isInvokeOnly whether it can only invoke functions.
- * @param expires the first instant at which it is no longer valid; null if it does not expire.
+ * @param isInvokeOnly whether the key can only invoke functions.
+ * @param expires the first instant at which the key is invalid, or null if it never expires.
  */
 public record AccessKey(
         String id, String tenant, String secret, boolean isInvokeOnly, Instant expires) {
-    /** A key without restrictions. */
+    /** Creates a key without restrictions. */
     public AccessKey(final String id, final String tenant, final String secret) {
         this(id, tenant, secret, false, null);
     }
@@ -25,7 +25,7 @@ public record AccessKey(
         return new AccessKey(id, tenant, secret, invokeOnly, until);
     }
 
-    /** A new one, of the lengths that AWS has. */
+    /** Generates a key whose ID and secret have the same lengths as AWS's. */
     static AccessKey random(final String tenant) {
         final byte[] bytes = new byte[28];
         new SecureRandom().nextBytes(bytes);
@@ -36,8 +36,8 @@ public record AccessKey(
     }
 
     /**
-     * Lets the page in until then. A browser can't sign over plain HTTP, and must not send the
-     * secret.
+     * Returns a token that grants access to the web console until the given time. A browser can't
+     * sign requests over plain HTTP, and must not send the secret.
      */
     public String ticket(final Instant until) {
         final String claim = id + '.' + until.getEpochSecond();

@@ -26,9 +26,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A file of access keys, in the format of {@link KeyLines}. Safe from any thread. */
+/** A file of access keys, in the format of {@link KeyLines}. Thread-safe. */
 public final class AccessKeys {
-    /** What commands call such a file. */
+    /** The file name that {@code berth} commands use for access keys. */
     public static final String FILE_NAME = "access.keys";
 
     private static final int MAX_BYTES = 1 << 20;
@@ -40,9 +40,7 @@ public final class AccessKeys {
     private volatile Map<String, AccessKey> keys;
     private volatile String problem;
 
-    /**
-     * @throws ConfigurationException with one line where the file can't be used.
-     */
+    /** Loads the file. Throws {@link ConfigurationException} if it is unreadable or invalid. */
     public AccessKeys(final Path file) {
         this.file = file;
         final KeyLines read = read();
@@ -52,7 +50,7 @@ public final class AccessKeys {
         keys = read.keys;
     }
 
-    /** The same; a file that is missing is made, without keys and for its owner alone. */
+    /** Loads the file. If it is missing, first creates it without keys, for its owner only. */
     public static AccessKeys loadOrMake(final Path file) throws IOException {
         if (!Files.exists(file)) {
             try {
@@ -61,15 +59,13 @@ public final class AccessKeys {
                         Files.writeString(file, HEADING + '\n', StandardOpenOption.APPEND));
                 DurableFiles.syncName(file);
             } catch (final FileAlreadyExistsException ignored) {
-                // Another command has just made it.
+                // Another command has just created the file.
             }
         }
         return new AccessKeys(file);
     }
 
-    /**
-     * Reads a time with an offset, or a date, as the file has them. Returns null for other text.
-     */
+    /** Parses a date, or a time with an offset, as in the key file. Returns null if invalid. */
     public static Instant parseTime(final String text) {
         return KeyLines.parseTime(text);
     }
@@ -80,9 +76,9 @@ public final class AccessKeys {
     }
 
     /**
-     * Makes a key and adds it to the file, which a running front end sees whole or not at all.
+     * Generates a key and adds it to the file atomically.
      *
-     * @param expires null if the key does not expire.
+     * @param expires the expiry time, or null if the key never expires.
      */
     public synchronized AccessKey add(
             final String tenant, final boolean isInvokeOnly, final Instant expires)
@@ -103,8 +99,8 @@ public final class AccessKeys {
     }
 
     /**
-     * The lock is on a second file, because the file of keys is replaced. It excludes other
-     * processes, and the monitor excludes other threads.
+     * Appends a line under a file lock, which excludes other processes; the monitor excludes other
+     * threads. The lock is on a separate file because each write replaces the key file.
      */
     private static synchronized void appendLine(final Path file, final String line)
             throws IOException {
@@ -119,7 +115,7 @@ public final class AccessKeys {
                                 LinkOption.NOFOLLOW_LINKS),
                         OWNER_ONLY)) {
             lock.lock();
-            // If root has made the lock file, the owner of the keys must still be able to open it.
+            // If root created the lock file, the key file's owner must still be able to open it.
             if (Files.getOwner(lockFile).getName().equals("root")) {
                 Files.getFileAttributeView(
                                 lockFile, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
@@ -135,24 +131,24 @@ public final class AccessKeys {
         return file;
     }
 
-    /** Null where there is none. */
+    /** Returns the key with this ID, or null if there is none. */
     public AccessKey find(final String id) {
         return keys.get(id);
     }
 
-    /** In the order of the file. */
+    /** Returns all keys in file order. */
     public List<AccessKey> all() {
         return List.copyOf(keys.values());
     }
 
-    /** Returns whether the last {@link #refresh} found something wrong. */
+    /** Returns whether the last {@link #refresh} found an unreadable file or an invalid line. */
     public boolean isFaulty() {
         return problem != null;
     }
 
     /**
-     * Reads the file again. Wrong lines are left out and the others count, so a typing error can't
-     * keep a deleted key valid. While the file can't be read at all, the former keys stay.
+     * Reloads the file. Invalid lines are skipped and the rest take effect, so a typo can't keep a
+     * deleted key valid. If the file is unreadable, the previous keys stay in use.
      */
     public synchronized void refresh(final Consumer<String> log) {
         final Map<String, AccessKey> before = keys;
@@ -191,7 +187,7 @@ public final class AccessKeys {
         try {
             return TextFile.lines(file, MAX_BYTES);
         } catch (final CharacterCodingException ex) {
-            // A byte of another encoding spoils only its own line.
+            // Decode leniently, so that a byte that is not UTF-8 invalidates only its own line.
             return new String(Files.readAllBytes(file), UTF_8)
                     .replace("\uFEFF", "")
                     .lines()

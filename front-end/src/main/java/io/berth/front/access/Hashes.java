@@ -8,13 +8,13 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The HMAC of SHA-256. */
+/** HMAC-SHA256 helpers for checking signatures. */
 final class Hashes {
     private static final String HMAC = "HmacSHA256";
 
     private Hashes() {}
 
-    /** Each text is signed with what the one before it has given. */
+    /** Chains HMACs, starting with the secret: each result is the key for the next text. */
     static String hmacChainHex(final String secret, final String... texts) {
         try {
             final Mac mac = Mac.getInstance(HMAC);
@@ -29,7 +29,7 @@ final class Hashes {
         }
     }
 
-    /** In a time that does not tell where they differ. */
+    /** Compares in constant time, to prevent timing attacks. */
     static boolean areEqual(final String expected, final String shown) {
         return MessageDigest.isEqual(expected.getBytes(UTF_8), shown.getBytes(UTF_8));
     }

@@ -14,7 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where access keys are set: a request is of the tenant whose key has signed it. */
+/** Authenticates requests by access key: a request belongs to the tenant whose key signed it. */
 public final class KeyAuthenticator implements Authenticator {
     private static final Duration MAX_SKEW = Duration.ofMinutes(5);
     private static final DateTimeFormatter TIME =
@@ -65,7 +65,7 @@ public final class KeyAuthenticator implements Authenticator {
         return new Caller(key.tenant(), signature.region(), key.id());
     }
 
-    /** Null where it shows none. */
+    /** Authenticates by web console ticket. Returns null if the request has no ticket. */
     private Caller byTicket(final Request request) {
         final Matcher ticket = TICKET.matcher(request.headers().get("Authorization", ""));
         if (!ticket.matches()) {
@@ -102,7 +102,7 @@ public final class KeyAuthenticator implements Authenticator {
         return signature;
     }
 
-    /** Returns the key if it exists and may be used for this request. */
+    /** Returns the key with this ID; throws unless it exists and may be used for this request. */
     private AccessKey keyOf(final Request request, final String id) {
         final AccessKey key = keys.find(id);
         if (key == null) {

@@ -19,11 +19,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The format of a file of access keys. Each line is read by itself, so a wrong line grants nothing
- * and affects no other.
+ * Parses and formats the lines of an access key file. Each line is parsed separately, so an invalid
+ * line grants nothing and does not affect other lines.
  *
- * <p>The line of a restricted key begins with {@code !restricted(…)}. Version 0.2 takes it for a
- * comment, so it still opens the file and does not know the key.
+ * <p>A restricted key's line starts with {@code !restricted(…)}. Berth 0.2 treats such a line as a
+ * comment, so it can still load the file but ignores that key.
  */
 final class KeyLines {
     private static final Pattern ID = Pattern.compile("[\\w-]{1,128}");
@@ -33,10 +33,10 @@ final class KeyLines {
     private static final String INVOKE_ONLY = "invoke-only";
     private static final String EXPIRES = "expires=";
 
-    /** By ID, in the order of the file. */
+    /** The valid keys by ID, in file order. */
     final Map<String, AccessKey> keys = new LinkedHashMap<>();
 
-    /** They quote nothing, because any part of a wrong line may be a secret. */
+    /** Error messages for invalid lines. They never quote the line, which may contain a secret. */
     final List<String> problems = new ArrayList<>();
 
     private final Set<String> ambiguous = new HashSet<>();
@@ -86,7 +86,7 @@ final class KeyLines {
         add(number, List.of(setting), isInvokeOnly, expires);
     }
 
-    /** Reads a time with an offset, or a date, which begins in UTC. Returns null for other text. */
+    /** Parses a time with an offset, or a date as midnight UTC. Returns null for other text. */
     static Instant parseTime(final String text) {
         try {
             return text.contains(":")

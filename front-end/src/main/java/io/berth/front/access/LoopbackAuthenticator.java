@@ -8,9 +8,9 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.regex.Pattern;
 
 /**
- * Where no access keys are set: everybody on this host is the tenant {@code default}. A web page
- * that a browser on this host shows is not, whether it asks across origins or has pointed a name of
- * its own at loopback.
+ * The authenticator for front ends without access keys: every local caller is the tenant {@code
+ * default}. Checks of the Origin and Host headers keep out remote web pages in a local browser
+ * (cross-origin requests and DNS rebinding).
  */
 public final class LoopbackAuthenticator implements Authenticator {
     /** The tenant of every request. */
@@ -18,7 +18,7 @@ public final class LoopbackAuthenticator implements Authenticator {
 
     private static final Caller UNSIGNED = new Caller(TENANT, Caller.DEFAULT_REGION, "");
 
-    /** Sandboxes reach their host at a link-local address, at fd00::2, or by its name there. */
+    /** Local host names. Sandboxes use a link-local address, fd00::2 or host.berth.internal. */
     private static final String OWN =
             "(?i)(?:(?:[a-z0-9.-]+\\.)?localhost|(?:127\\.\\d+|169\\.254)\\.\\d+\\.\\d+"
                     + "|host\\.berth\\.internal|\\[(?:fd00::2|::1)])(?::\\d+)?";
@@ -26,7 +26,7 @@ public final class LoopbackAuthenticator implements Authenticator {
     private static final Pattern OWN_HOST = Pattern.compile(OWN);
     private static final Pattern LOCAL_ORIGIN = Pattern.compile("https?://" + OWN);
 
-    /** Most requests name the same host, which then need not be matched again. */
+    /** The last accepted Host header, cached to skip the regular expression on most requests. */
     private volatile String lastOwnHost;
 
     @Override
@@ -45,7 +45,7 @@ public final class LoopbackAuthenticator implements Authenticator {
         return TENANT;
     }
 
-    /** Other pages of this host may use what is open, such as a function's URL, and no more. */
+    /** Rejects even other local origins, which may only use open routes such as function URLs. */
     @Override
     public Caller identify(final Request request) {
         final String origin = request.header(HttpHeaderNames.ORIGIN);

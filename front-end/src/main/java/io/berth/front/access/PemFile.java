@@ -38,7 +38,7 @@ final class PemFile {
         blocks = BLOCK.matcher(text).results().toList();
     }
 
-    /** Returns false if a block has no end, as while the file is being written. */
+    /** Returns false if a block lacks its END line, for example while the file is being written. */
     boolean isComplete() {
         return text.split("-----BEGIN ", -1).length - 1 == blocks.size();
     }
@@ -66,7 +66,7 @@ final class PemFile {
                 || keyBlock().group(2).contains("Proc-Type:");
     }
 
-    /** Reads the key as one of the same algorithm as the public key. */
+    /** Parses the private key, assuming that it has the algorithm of {@code publicKey}. */
     PrivateKey keyLike(final PublicKey publicKey) throws GeneralSecurityException {
         final MatchResult block = keyBlock();
         final byte[] pkcs8 =

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
-/** The TLS certificate of a front end, which follows its PEM files. Safe from any thread. */
+/** A front end's TLS certificate, which is reloaded when its PEM files change. Thread-safe. */
 public final class ServerCertificate {
     private static final int MAX_BYTES = 1 << 20;
 
@@ -34,10 +34,10 @@ public final class ServerCertificate {
     private record Loaded(List<String> texts, SslContext context, Instant expires) {}
 
     /**
-     * Accepts a certificate that has expired, since there is no other to serve.
+     * Loads the certificate, even if it has expired, since there is no other to serve.
      *
-     * @param keyFile may be the file of the certificate.
-     * @throws ConfigurationException with one line if the files can't be used.
+     * @param keyFile the private key's file, which may be the same as {@code certificateFile}.
+     * @throws ConfigurationException if the files can't be used.
      */
     public ServerCertificate(final Path certificateFile, final Path keyFile, final Clock clock) {
         this.certificateFile = certificateFile;
@@ -60,7 +60,7 @@ public final class ServerCertificate {
         return problem != null;
     }
 
-    /** Reads the files again. While they can't be used, the former certificate stays. */
+    /** Reloads the files. If they are unusable, the previous certificate stays in use. */
     public synchronized void refresh(final Consumer<String> log) {
         try {
             final List<String> texts = readFiles();
@@ -166,7 +166,7 @@ public final class ServerCertificate {
                 "does not hold the key of the first certificate in " + certificateFile + cause);
     }
 
-    /** Java would serve a certificate with any key, and every handshake would then fail. */
+    /** Checks that the keys match. Java accepts a mismatch, and every handshake would then fail. */
     private static boolean arePair(final PrivateKey key, final PublicKey publicKey)
             throws GeneralSecurityException {
         final Signature signature =

@@ -38,7 +38,7 @@ record Signature(
                             + ", *SignedHeaders=([^, ]+), *Signature=(\\w+)");
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
-    /** Null where the header is missing or of another form. */
+    /** Parses the header. Returns null if it is missing or malformed. */
     static Signature parse(final String header) {
         final Matcher form = header == null ? null : FORM.matcher(header);
         return form == null || !form.matches()
@@ -52,16 +52,16 @@ record Signature(
                         form.group(6));
     }
 
-    /** In order, and each once however often it is named. */
+    /** Returns the names of the signed headers, sorted and without duplicates. */
     Set<String> headerNames() {
         return new TreeSet<>(Arrays.asList(signedHeaders.toLowerCase(Locale.ROOT).split(";")));
     }
 
-    /** The body is always hashed: what a header says of its hash proves nothing. */
+    /** Verifies the signature. Always hashes the body, since a hash in a header proves nothing. */
     boolean isOf(final Request request, final String secret) {
         final String path = path(request.rawPath());
         final String bodyHash = Sha256.of(request.body());
-        // curl 7 leaves the colon before an alias as it is. No other path has this form.
+        // curl 7 signs the colon before an alias unencoded. No other path has that signed form.
         return Stream.of(path, path.replace("%3A", ":"))
                 .distinct()
                 .anyMatch(form -> signs(canonical(request, form, bodyHash), request, secret));
@@ -98,7 +98,7 @@ record Signature(
                 bodyHash);
     }
 
-    /** Clients encode the encoded path once more, and leave empty segments out. */
+    /** Returns the canonical path, which clients sign: encoded twice, without empty segments. */
     private static String path(final String raw) {
         return encode(raw).replace("%2F", "/").replaceAll("//+", "/");
     }

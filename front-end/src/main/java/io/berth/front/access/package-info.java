@@ -1,2 +1,2 @@
-/** Who asks: access keys and signatures, or loopback alone where there are no keys. */
+/** Authentication by access key and signature, or loopback-only access if there are no keys. */
 package io.berth.front.access;

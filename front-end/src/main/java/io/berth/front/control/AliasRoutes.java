@@ -12,7 +12,7 @@ import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.List;
 
-/** Aliases and their weights. */
+/** The Lambda API routes for aliases and their traffic weights. */
 final class AliasRoutes {
     private static final String ALL = FunctionRoutes.ONE + "/aliases";
     private static final String ONE = ALL + "/{alias}";

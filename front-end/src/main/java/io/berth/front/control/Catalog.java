@@ -21,15 +21,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Reads functions from the cell and changes them. A change and its notes take effect together, and
- * only if nobody has changed the function since it was read; else it is planned again. Blocks; any
- * thread.
+ * Reads and changes functions in the cluster. A change and the function's {@link StoredFunction
+ * notes} are committed atomically, and only if the function is unchanged since it was read;
+ * otherwise the change is retried. Blocking and thread-safe.
  */
 final class Catalog {
     private static final int ATTEMPTS = 20;
     private static final long PAUSE_NS = 5_000_000;
 
-    /** What the cell is asked to do. */
+    /** An admin command that changes a function, based on the state in {@code read}. */
     interface Change {
         Change NOTES = AdminVersions::setDocument;
 
@@ -45,9 +45,7 @@ final class Catalog {
 
     private final Consumer<FunctionName> onChange;
 
-    /**
-     * Changes of one function through this front end take turns, so that few are planned in vain.
-     */
+    /** Striped locks that serialise this front end's changes to a function, to avoid retries. */
     private final Object[] turns = Stream.generate(Object::new).limit(64).toArray();
 
     Catalog(
@@ -65,8 +63,8 @@ final class Catalog {
     }
 
     /**
-     * Does without notes that are lost. No change may build on that: a node that is down may have
-     * them.
+     * Reads a function for listing, treating missing notes as empty. Never base a change on the
+     * result: a node that is down may still have the notes.
      */
     StoredFunction readForList(final FunctionName name) {
         final FunctionVersions versions = versionsOf(name);
@@ -80,7 +78,7 @@ final class Catalog {
         return cell.ask(admin -> admin.versions().read(name.tenant(), name.name()));
     }
 
-    /** Of the version that the qualifier leads to first. */
+    /** Describes the version that the qualifier refers to; for an alias, its primary version. */
     FunctionInfo describe(final StoredFunction function) {
         final String name = function.versions().nameOf(function.qualifier().route().version());
         final FunctionInfo info =
@@ -92,9 +90,9 @@ final class Catalog {
     }
 
     /**
-     * @param plan checks, edits the notes, and says what else is to change; it may run several
-     *     times.
-     * @return the number of the newest version.
+     * Changes a function, retrying on conflict, and returns the number of its newest version.
+     *
+     * @param plan validates, edits the notes and returns the change; it may run several times.
      */
     int change(final FunctionName name, final Function<StoredFunction, Change> plan) {
         synchronized (
@@ -127,7 +125,7 @@ final class Catalog {
         finish(name, audited(admin -> admin.deleteFunction(name.tenant(), name.name())));
     }
 
-    /** Makes a change whose entry in the audit log names the access key of the request. */
+    /** Runs a change so that its audit log entry names the current request's access key. */
     private AdminReply audited(final Function<AdminClient, AdminReply> change) {
         final String accessKeyId = CurrentRequest.accessKeyId();
         return cell.ask(admin -> admin.onBehalfOf(accessKeyId, () -> change.apply(admin)));

@@ -17,14 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.IoUtil;
 
-/** A request that may bring a zip. The zip goes to a temporary file as it is decoded. */
+/** Parses a request that may contain a zip, and streams the decoded zip to a temporary file. */
 final class CodeUpload implements AutoCloseable {
-    /** Lambda's limit: the largest zip in base64, and some settings. */
+    /** Lambda's request size limit in bytes: the largest zip in base64, plus settings. */
     static final int MAX_BODY = 70_167_211;
 
     /**
-     * All but the zip becomes a tree, which takes many times the bytes of its text. Every valid
-     * environment fits, and so does one that is somewhat too large, which gets its own error.
+     * Parser limits, since a JSON tree needs many times the memory of its text. They admit any
+     * valid environment, and also a slightly oversized one, which then gets a specific error.
      */
     private static final StreamReadConstraints LIMITS =
             StreamReadConstraints.builder().maxTokenCount(32_768).maxStringLength(1 << 20).build();
@@ -68,9 +68,7 @@ final class CodeUpload implements AutoCloseable {
         return object;
     }
 
-    /**
-     * @param code the part of the request that says where the code is.
-     */
+    /** Returns the uploaded zip. {@code code} is the request object that locates the code. */
     Archive archive(final Input code) {
         code.refuse("S3Bucket", "S3Key", "ImageUri", "SourceKMSKeyArn");
         if (file == null) {

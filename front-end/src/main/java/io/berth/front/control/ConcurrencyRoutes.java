@@ -13,7 +13,7 @@ import io.berth.front.http.Routes;
 import io.berth.wire.Qualifier;
 import java.time.Instant;
 
-/** Reserved and provisioned concurrency, and the limits of the account. */
+/** The Lambda API routes for reserved and provisioned concurrency and for account settings. */
 final class ConcurrencyRoutes {
     private static final String RESERVED_PATH = "/2017-10-31/functions/{name}/concurrency";
     private static final String PROVISIONED_PATH =
@@ -22,10 +22,10 @@ final class ConcurrencyRoutes {
     private static final String PROVISIONED = "ProvisionedConcurrentExecutions";
     private static final String SINCE = "ProvisionedSince";
 
-    /** The cell tells no limit of a tenant that it does not have yet. */
+    /** The concurrency limit to report for a tenant that the cluster does not know yet. */
     private static final long DEFAULT_CONCURRENCY = 1_000;
 
-    /** Nodes bound the code of all tenants together. */
+    /** Lambda's code storage limit, which is reported for tenants without a code quota. */
     private static final long LAMBDAS_CODE_BYTES = 75L << 30;
 
     private final Catalog catalog;
@@ -45,8 +45,6 @@ final class ConcurrencyRoutes {
         routes.addBlocking("GET", PROVISIONED_PATH, this::getProvisioned);
         routes.addBlocking("GET", "/2016-08-19/account-settings", this::account);
     }
-
-    // ---- reserved
 
     private Response reserve(final Request request) {
         final int slots =
@@ -91,8 +89,6 @@ final class ConcurrencyRoutes {
                 : Json.object().put(RESERVED, slots);
     }
 
-    // ---- provisioned
-
     private Response provision(final Request request) {
         final int sandboxes =
                 Input.of(request).require(PROVISIONED).number(PROVISIONED, 1, 1_000_000);
@@ -111,7 +107,7 @@ final class ConcurrencyRoutes {
         return Response.json(202, progress(sandboxes, 0, now));
     }
 
-    /** Lambda lets one configuration alone provide for a version. */
+    /** Enforces Lambda's rule of at most one provisioned concurrency configuration per version. */
     private static void checkSole(final StoredFunction function, final Qualifier of) {
         for (final Qualifier other : function.versions().qualifiers()) {
             if (of.provisioned() == 0
@@ -207,8 +203,6 @@ final class ConcurrencyRoutes {
                 .put("Status", ready == wanted ? "READY" : "IN_PROGRESS")
                 .put("LastModified", since);
     }
-
-    // ---- the account
 
     private Response account(final Request request) {
         final FunctionLists.Usage usage = lists.usage(request.tenant());

@@ -26,8 +26,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a version runs, in Lambda's terms. Fields that mean nothing to the cell are an attribute of
- * the manifest, so they are published and rolled back with it.
+ * A version's configuration in Lambda's terms. Fields that the cluster does not use are stored in a
+ * manifest attribute, so they are published and rolled back with the manifest.
  */
 final class Configuration {
     private static final String ATTRIBUTE = "lambda";
@@ -40,7 +40,7 @@ final class Configuration {
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSZ").withZone(ZoneOffset.UTC);
 
-    /** Null: it is new, runs in no process, or is listed without one. */
+    /** The manifest, or null if the function is new, is not a process, or its manifest is lost. */
     private final Manifest manifest;
 
     private final ObjectNode kept;
@@ -80,7 +80,7 @@ final class Configuration {
         return new Configuration(settings, catalog.documents.manifest(settings));
     }
 
-    /** One lost manifest is not to spoil a whole list. */
+    /** Reads the configuration but tolerates a lost manifest, which must not fail a whole list. */
     static Configuration readForList(final Catalog catalog, final FunctionSettings settings) {
         return new Configuration(settings, catalog.documents.manifestUnlessLost(settings));
     }
@@ -89,7 +89,7 @@ final class Configuration {
         return settings;
     }
 
-    /** Takes what the request gives; the rest stays. */
+    /** Applies the fields that the request contains and leaves the others unchanged. */
     Configuration take(final Input input) {
         input.refuse(
                 "Layers",
@@ -182,7 +182,7 @@ final class Configuration {
         return FunctionRuntime.parse(name);
     }
 
-    /** Puts it on the nodes. @param archive null: the code stays. */
+    /** Stores the manifest and the archive on the nodes. A null archive keeps the current code. */
     FunctionSettings store(final Documents documents, final Archive archive) {
         if (settings.kind() != SandboxKind.PROCESS) {
             if (archive != null || !kept.isEmpty() || !handler.isEmpty()) {
@@ -233,7 +233,7 @@ final class Configuration {
         return manifest == null ? 0 : manifest.archiveBytes();
     }
 
-    /** As lists have it. */
+    /** Returns the configuration as list responses show it, without state fields. */
     ObjectNode listed(final StoredFunction function) {
         final StoredFunction version =
                 function.as(Qualifier.nameOf(function.qualifier().route().version()));
@@ -269,7 +269,7 @@ final class Configuration {
         return json;
     }
 
-    /** With what waiters poll: a function can be called as soon as the cell has it. */
+    /** Adds the state fields that SDK waiters poll. A stored function is always active. */
     ObjectNode whole(final StoredFunction function) {
         final ObjectNode json =
                 listed(function).put("State", "Active").put("LastUpdateStatus", "Successful");
@@ -285,7 +285,7 @@ final class Configuration {
         return json;
     }
 
-    /** As it was said, unless {@code berth} has given the function another since. */
+    /** Returns the runtime name as last requested, unless {@code berth} has changed the runtime. */
     private String runtimeName() {
         final String family =
                 switch (runtime) {

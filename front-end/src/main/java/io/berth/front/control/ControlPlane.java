@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** All routes of the control plane. Nothing is connected before the first request. */
+/** All routes of Lambda's control plane. Connects to the cluster only on the first request. */
 public final class ControlPlane {
     private final Catalog catalog;
     private final UrlDirectory urls;
@@ -23,7 +23,7 @@ public final class ControlPlane {
         lists = new FunctionLists(catalog, cell.anyNode());
     }
 
-    /** The function URLs that it has made. */
+    /** Returns the directory of function URLs. */
     public UrlDirectory urls() {
         return urls;
     }
@@ -42,7 +42,7 @@ public final class ControlPlane {
         addAbsent(routes);
     }
 
-    /** Tools read these of every function. There are none, and none can be made. */
+    /** Adds routes for unsupported resources that tools query: reads find nothing, writes fail. */
     private void addAbsent(final Routes routes) {
         final String signing = "/2020-06-30/functions/{name}/code-signing-config";
         final String signers = "/2020-04-22/code-signing-configs";

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/** Deploys a function and optionally publishes it, so that a refused request changes nothing. */
+/** Deploys a function and optionally publishes it, such that a rejected request changes nothing. */
 final class Deployments {
     private final Catalog catalog;
 
@@ -23,8 +23,9 @@ final class Deployments {
     }
 
     /**
-     * @param plan checks the request and returns the new settings; it may run several times.
-     * @return the name of the published version, or else of the function.
+     * Returns the name of the published version, or {@code name} if {@code publishes} is false.
+     *
+     * @param plan validates the request and returns the new settings; it may run several times.
      */
     FunctionName deploy(
             final FunctionName name,
@@ -45,7 +46,7 @@ final class Deployments {
         return (cell, read) -> cell.deploy(read, settings, DeployOptions.PUBLISH);
     }
 
-    /** An older cluster needs two log entries, so the limit of versions is checked beforehand. */
+    /** Deploys, then publishes, for older clusters. Checks the version limit before deploying. */
     private int inTwoSteps(
             final FunctionName name, final Function<StoredFunction, FunctionSettings> plan) {
         final AtomicReference<FunctionSettings> deployed = new AtomicReference<>();
@@ -68,7 +69,7 @@ final class Deployments {
         }
     }
 
-    /** Never publishes code that another request has deployed in between. */
+    /** Returns the publish command; throws if another request has deployed other code meanwhile. */
     private Catalog.Change publication(
             final StoredFunction function, final FunctionSettings deployed) {
         if (!catalog.describe(function).settings().code().equals(deployed.code())) {
@@ -82,7 +83,7 @@ final class Deployments {
         if (versions.size() <= Qualifier.MAX_VERSIONS) {
             return false;
         }
-        // Publishing what the newest version already runs needs no room.
+        // Publishing settings identical to the newest version's does not create a version.
         final FunctionInfo newest =
                 catalog.describe(function.as(versions.get(versions.size() - 1).name()));
         return !sandboxOf(newest.settings()).equals(sandboxOf(wanted))

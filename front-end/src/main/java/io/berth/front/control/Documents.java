@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Archives, manifests and notes on the nodes. They never change, so small ones are kept. Any
- * thread.
+ * Reads and stores archives, manifests and notes on the nodes. These documents are immutable, so
+ * small ones are cached. Thread-safe.
  */
 final class Documents {
     private static final int MAX_KEPT = 2_048;
@@ -39,12 +39,12 @@ final class Documents {
         downloads = new Downloads(nodes);
     }
 
-    /** Null where the function runs in no process. */
+    /** Returns the function's manifest, or null if the function does not run as a process. */
     Manifest manifest(final FunctionSettings function) {
         return access(() -> manifestOf(function));
     }
 
-    /** Also null where no node has a sound one. */
+    /** Like {@link #manifest}, but also returns null if no node has an intact manifest. */
     Manifest manifestUnlessLost(final FunctionSettings function) {
         return unlessLost(() -> manifestOf(function), null);
     }
@@ -69,7 +69,7 @@ final class Documents {
                 : objectOf(get(function.tenant(), function.document()));
     }
 
-    /** Any owner of the tenant can store any bytes: what is no object counts as empty. */
+    /** Parses a JSON object. Anything else counts as empty, since tenants can store any bytes. */
     static ObjectNode objectOf(final byte[] json) {
         try {
             return Json.tree(json, StreamReadConstraints.defaults())
@@ -81,9 +81,7 @@ final class Documents {
         }
     }
 
-    /**
-     * @return their digest; empty where there are none.
-     */
+    /** Stores the notes and returns their digest, or an empty string if the notes are empty. */
     String store(final String tenant, final ObjectNode notes) {
         return notes.isEmpty() ? "" : access(() -> nodes.put(tenant, Json.bytes(notes)));
     }

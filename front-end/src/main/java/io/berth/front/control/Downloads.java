@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
 
-/** Zips on their way to peers, each through a temporary file without a name. Any thread. */
+/** Streams code zips to HTTP clients, each through an unlinked temporary file. Thread-safe. */
 final class Downloads {
-    /** A file takes its room on the disk for as long as its peer reads. */
+    /** The limit on concurrent downloads, each of which uses disk space while its client reads. */
     static final int MOST = 8;
 
     private static final int CHUNK = 256 << 10;
@@ -27,7 +27,7 @@ final class Downloads {
         this.nodes = nodes;
     }
 
-    /** Blocks. What it gives must be read to its end or abandoned. */
+    /** Fetches a zip, blocking. The caller must read the result to its end or abandon it. */
     Chunks open(final String tenant, final String digest) throws IOException {
         final Shares.Share room = shares.of(tenant);
         if (!room.tryTake(1)) {

@@ -21,18 +21,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lists and counts the functions of a tenant. A node copies each page from its state, so the cost
- * of a page depends on its length alone. If no node does, as in release 0.2, all functions are read
- * through the log. Blocks; any thread.
+ * Lists and counts a tenant's functions. A node serves each page from its local state, so the cost
+ * depends only on the page size. If no node can (as in release 0.2), all functions are queried
+ * through the Raft log. Blocking and thread-safe.
  */
 final class FunctionLists {
     private static final String FIELD = "Functions";
     private static final int USAGE_PAGE = 500;
     private static final int TIMEOUT_MS = 10_000;
 
-    /**
-     * @param concurrencyLimit -1 if the cluster does not know the tenant yet.
-     */
+    /** A tenant's limits and usage. {@code concurrencyLimit} is -1 for an unknown tenant. */
     record Usage(
             long concurrencyLimit,
             long reserved,
@@ -59,7 +57,7 @@ final class FunctionLists {
             return Pages.keyOf(version == 0 ? name : name + ':' + version);
         }
 
-        /** Only the settings that a list shows are those of the function. */
+        /** Returns settings in which only the fields that a list shows are real, not defaults. */
         FunctionSettings settings(final String tenant) {
             return FunctionSettings.defaults(tenant, name)
                     .with(
@@ -71,7 +69,7 @@ final class FunctionLists {
                             });
         }
 
-        /** Has no qualifier but this one, and no revision: no change may be based on it. */
+        /** Returns a view of only this version. It has no revision, so base no change on it. */
         FunctionVersions versions(final String tenant) {
             final Qualifier own =
                     new Qualifier(
@@ -88,7 +86,7 @@ final class FunctionLists {
         this.nodes = nodes;
     }
 
-    /** Answers ListFunctions. */
+    /** Handles ListFunctions. */
     Response list(final Request request) {
         final boolean withVersions =
                 Input.oneOf(request.query("FunctionVersion"), "FunctionVersion", "ALL") != null;
@@ -124,7 +122,7 @@ final class FunctionLists {
                                 name, versions, catalog.documents.notesUnlessLost(versions)));
     }
 
-    /** Counts the tenant's functions, and the code of these and of their versions. */
+    /** Counts the tenant's functions and sums their code sizes, including all versions. */
     Usage usage(final String tenant) {
         final long entries = entries();
         long functions = 0;
@@ -153,12 +151,12 @@ final class FunctionLists {
         }
     }
 
-    /** A node that has applied this many log entries has every change acknowledged so far. */
+    /** Returns how many log entries a node must have applied to see all acknowledged changes. */
     private long entries() {
         return catalog.cell.ask(AdminClient::status).entries();
     }
 
-    /** Returns null if no node answers. */
+    /** Fetches a page from any node. Returns null if no node responds. */
     private Page page(
             final String tenant,
             final long entries,

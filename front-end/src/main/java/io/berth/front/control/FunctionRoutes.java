@@ -15,12 +15,12 @@ import io.berth.wire.Qualifier;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Functions and their published versions. */
+/** The Lambda API routes for functions and their published versions. */
 final class FunctionRoutes {
     static final String ALL = "/2015-03-31/functions";
     static final String ONE = ALL + "/{name}";
 
-    /** As Lambda's API defines it: refusals quote it. */
+    /** The name pattern exactly as Lambda's API defines it, because error messages quote it. */
     private static final String NEW_NAME =
             "(arn:(aws[a-zA-Z-]*)?:lambda:)?((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:)?"
                     + "(\\d{12}:)?(function:)?([a-zA-Z0-9-_]+)(:(\\$LATEST|[a-zA-Z0-9-_]+))?";
@@ -158,7 +158,7 @@ final class FunctionRoutes {
                         });
         final FunctionName version = name.withQualifier(Qualifier.nameOf(number));
         if (description != null && number != next.get()) {
-            // No version was made. Storing the notes again drops its description.
+            // No version was created. Storing the notes again drops the unused description.
             catalog.change(name, function -> Catalog.Change.NOTES);
         }
         return Response.json(201, whole(version));
@@ -236,7 +236,7 @@ final class FunctionRoutes {
         return Response.empty(204);
     }
 
-    /** Of a version or an alias. One that is not there is no error. */
+    /** Returns the change that deletes a version or alias. A missing one is not an error. */
     static Catalog.Change deletion(final StoredFunction function) {
         if (!function.existing().exists()) {
             return Catalog.Change.NOTES;
@@ -257,7 +257,7 @@ final class FunctionRoutes {
         return Configuration.read(catalog, function).whole(function);
     }
 
-    /** Lambda answers a change so. Here the first poll finds it done. */
+    /** Marks the response as pending, like Lambda, although the change is already complete. */
     private static ObjectNode pending(final ObjectNode configuration) {
         return creating(configuration.without("LastUpdateStatus"), "State", "Pending");
     }

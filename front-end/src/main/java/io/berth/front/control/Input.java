@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The fields of a request's JSON, refused in Lambda's words. What is missing or null gives null.
+ * Reads and validates a request's JSON fields, with Lambda's error messages. Unless stated
+ * otherwise, a missing or null field yields null.
  */
 record Input(JsonNode json) {
     static Input of(final Request request) {
@@ -30,7 +31,7 @@ record Input(JsonNode json) {
         return json.hasNonNull(field);
     }
 
-    /** An empty one where it is missing. */
+    /** Returns the nested object, or an empty object if the field is missing. */
     Input object(final String field) {
         return new Input(
                 has(field) ? typed(field, JsonNode::isObject, "an object") : Json.object());
@@ -64,7 +65,7 @@ record Input(JsonNode json) {
                 : null;
     }
 
-    /** Empty where it is missing. */
+    /** Returns a map of strings, which is empty if the field is missing. */
     Map<String, String> texts(final String field) {
         final Input map = object(field);
         final Map<String, String> texts = new TreeMap<>();
@@ -78,7 +79,7 @@ record Input(JsonNode json) {
         return texts;
     }
 
-    /** Empty where it is missing. */
+    /** Returns a list of strings, which is empty if the field is missing. */
     List<String> list(final String field, final int maxLength) {
         if (!has(field)) {
             return List.of();
@@ -99,7 +100,7 @@ record Input(JsonNode json) {
         return list;
     }
 
-    /** Tools send what they do not use as empty values; those pass. */
+    /** Rejects unsupported fields unless they are empty, as tools send unused fields empty. */
     void refuse(final String... fields) {
         for (final String field : fields) {
             if (!isEmpty(json.path(field))) {

@@ -11,17 +11,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Lists by {@code Marker} and {@code MaxItems}. A marker is a key, so it outlasts changes of the
- * list.
+ * Paginates lists by {@code Marker} and {@code MaxItems}. A marker is an item's sort key, so it
+ * stays valid when the list changes.
  */
 final class Pages {
     private static final int MOST = 50;
 
     private Pages() {}
 
-    /**
-     * @param show gives null for what has gone meanwhile.
-     */
+    /** Returns the requested page. {@code show} returns null for an item deleted meanwhile. */
     static <T> Response of(
             final Request request,
             final String field,
@@ -50,7 +48,7 @@ final class Pages {
         return Objects.toString(request.query("Marker"), "");
     }
 
-    /** Returns the most items that the page may have. */
+    /** Returns the maximum number of items on the page. */
     static int limit(final Request request) {
         final String asked = Input.matching(request.query("MaxItems"), "MaxItems", "[0-9]{1,9}");
         return asked == null
@@ -58,7 +56,7 @@ final class Pages {
                 : Math.min(MOST, Input.within(Integer.parseInt(asked), "MaxItems", 1, 10_000));
     }
 
-    /** A key by which {@code NAME:2} comes before {@code NAME:10}. */
+    /** Returns a sort key that orders {@code NAME:2} before {@code NAME:10}. */
     static String keyOf(final String name) {
         final String[] parts = (name + ":").split(":", -1);
         return parts[0] + ':' + "0".repeat(Math.max(0, 10 - parts[1].length())) + parts[1];

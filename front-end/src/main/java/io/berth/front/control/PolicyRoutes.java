@@ -11,8 +11,8 @@ import io.berth.wire.Qualifier;
 import java.util.Map;
 
 /**
- * Resource policies. Tools add one to each function URL and read it back; they allow and deny
- * nothing.
+ * The Lambda API routes for resource policies. Policies are stored but not enforced; they exist
+ * because tools add one to each function URL and read it back.
  */
 final class PolicyRoutes {
     private static final String PATH = FunctionRoutes.ONE + "/policy";

@@ -12,18 +12,19 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A function as it was read from the cell; there may be none of that name.
+ * A function's state as read from the cluster. The function may not exist.
  *
- * @param name as the request has said it.
- * @param notes what only Lambda's API knows, by qualifier: tags, descriptions, policies, URLs.
+ * @param name the name and qualifier as given in the request.
+ * @param notes metadata that only Lambda's API uses, by qualifier: tags, descriptions, policies and
+ *     URLs.
  */
 record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode notes) {
     private static final String REVISION = "Revision";
     private static final String MADE = "MadeAtRevision";
 
     /**
-     * Without the notes of what was deleted, even if its name is back: {@code berth} edits no
-     * notes. They go with the next change.
+     * Drops the notes of deleted versions and aliases, even if an alias was recreated, because
+     * {@code berth} does not remove them. The next change stores the pruned notes.
      */
     static StoredFunction of(
             final FunctionName name, final FunctionVersions versions, final ObjectNode notes) {
@@ -42,7 +43,7 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
         return new StoredFunction(name.withQualifier(qualifier), versions, notes);
     }
 
-    /** The same, if the function is there, whatever the qualifier. */
+    /** Returns this object if the function exists, ignoring the qualifier; throws otherwise. */
     StoredFunction existing() {
         as(null).qualifier();
         return this;
@@ -52,7 +53,7 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
         return versions.find(key()) != null;
     }
 
-    /** What the name means. Throws where that is nothing. */
+    /** Returns the version or alias that the name refers to; throws if there is none. */
     Qualifier qualifier() {
         if (!exists()) {
             throw name.notFound();
@@ -60,7 +61,7 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
         return versions.find(key());
     }
 
-    /** As {@link #qualifier}, for the operations that have other words for a missing alias. */
+    /** Like {@link #qualifier}, but with Lambda's other error message for a missing alias. */
     Qualifier aliasOrVersion() {
         if (!exists() && Qualifier.isAlias(key())) {
             throw LambdaError.notFound("Cannot find alias arn: " + name.arn());
@@ -68,12 +69,12 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
         return qualifier();
     }
 
-    /** A note of the qualifier; a missing node where there is none. */
+    /** Returns a field of this version's or alias's notes, or a {@link MissingNode}. */
     JsonNode note(final String field) {
         return exists() ? notes.path(key()).path(field) : MissingNode.getInstance();
     }
 
-    /** The notes of the qualifier, to be changed. */
+    /** Returns this version's or alias's notes for editing. */
     ObjectNode edit() {
         final ObjectNode own = notes.withObjectProperty(key());
         return Qualifier.isAlias(key())
@@ -81,12 +82,12 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
                 : own;
     }
 
-    /** As {@link #edit}, with another revision id. */
+    /** Like {@link #edit}, but also changes the revision ID. */
     ObjectNode revise() {
         return edit().put(REVISION, note(REVISION).asLong() + 1);
     }
 
-    /** Also changes with what {@code berth} deploys, and with where it points an alias. */
+    /** Returns the RevisionId, which also changes when {@code berth} deploys or moves an alias. */
     String revisionId() {
         return idOf(qualifier().changedAtNs(), note(REVISION).asLong());
     }

@@ -32,7 +32,7 @@ public final class StoredUrl {
         this.function = function;
     }
 
-    /** Returns the URL of an alias of the same function; for null, that of the function. */
+    /** Returns the URL of an alias of this function, or of the function itself for null. */
     public StoredUrl of(final String alias) {
         return new StoredUrl(documents, function.as(alias));
     }

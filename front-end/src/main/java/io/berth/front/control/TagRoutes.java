@@ -9,13 +9,13 @@ import io.berth.front.http.Routes;
 import java.util.List;
 import java.util.Map;
 
-/** Tags of functions. */
+/** The Lambda API routes for function tags. */
 final class TagRoutes {
     static final String TAGS = "Tags";
     private static final String PATH = "/2017-03-31/tags/{name}";
     private static final int MOST = 50;
 
-    /** As Lambda's API defines it, for refusals to quote. Berth also takes names with a dot. */
+    /** Lambda's ARN pattern, which error messages quote. Berth also accepts names with a dot. */
     private static final String RESOURCE =
             "arn:(aws[a-zA-Z-]*):lambda:(eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:\\d{12}:"
                     + "(function:[a-zA-Z0-9-_]+(:(\\$LATEST|[a-zA-Z0-9-_]+))?|layer:([a-zA-Z0-9-_]+)|code-signing-config:csc-[a-z0-9]{17}"

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The settings of function URLs. */
+/** The Lambda API routes that configure function URLs. */
 final class UrlConfigRoutes {
     private static final String PATH = "/2021-10-31/functions/{name}/url";
     static final String URL = "Url";
@@ -103,7 +103,7 @@ final class UrlConfigRoutes {
                 one -> whole(request, one));
     }
 
-    /** Returns null if the function has no URL. */
+    /** Returns the ID and settings of the function's URL, or null if it has no URL. */
     UrlDirectory.Entry find(final FunctionName function) {
         final JsonNode url = catalog.read(function).note(URL);
         return url.isObject()

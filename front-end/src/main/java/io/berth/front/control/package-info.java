@@ -1,2 +1,2 @@
-/** Lambda's control plane. All that it knows is in the cell, so any front end can answer. */
+/** Lambda's control plane API. Its state is in the cluster, so any front end can serve it. */
 package io.berth.front.control;

@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Writes a line of JSON for each response, on a thread of its own. If the disk is slow or full,
- * lines are dropped and counted: a request never waits for the log. Safe from any thread.
+ * Writes one line of JSON per response, on a dedicated thread. If the disk is slow or full, lines
+ * are dropped and counted, so a request never waits for the log. Thread-safe.
  */
 public final class AccessLog implements AutoCloseable {
     static final int MAX_WAITING = 16_384;
@@ -36,10 +36,12 @@ public final class AccessLog implements AutoCloseable {
     private static final long PERIOD_MS = 100;
     private static final long CLOSE_LIMIT_MS = 2_000;
 
-    /** Whoever knows the ID in a function URL can call it. */
+    /** Matches the ID in a function URL, which is masked because it grants access to the URL. */
     private static final Pattern URL_ID = Pattern.compile("^(/+url/+[^/]+/+[^/]+/+)[^/]+");
 
-    /** With ASCII alone, no text of a user can steer a terminal or reorder a line. */
+    /**
+     * Escapes non-ASCII characters, so that user input can't control a terminal or reorder text.
+     */
     private static final ObjectWriter JSON =
             Json.MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
@@ -52,7 +54,7 @@ public final class AccessLog implements AutoCloseable {
             new BackgroundThread("berth-front-access-log", CLOSE_LIMIT_MS, this::run);
     private boolean isFailing;
 
-    /** Holds no reference to a body. */
+    /** The data for one log line. It holds no reference to a request or response body. */
     private record Entry(
             long timeMs,
             String source,
@@ -69,9 +71,10 @@ public final class AccessLog implements AutoCloseable {
             String userAgent) {}
 
     /**
-     * @param maxBytes at this size the file gets the suffix {@code .1}, and a new one begins.
-     * @param log hears when writing fails.
-     * @throws IOException if the file can't be written.
+     * Creates the log, and throws if the file can't be written.
+     *
+     * @param maxBytes the size at which the file is rotated to the suffix {@code .1}.
+     * @param log receives a message when writing fails.
      */
     public AccessLog(final Path file, final long maxBytes, final Consumer<String> log)
             throws IOException {
@@ -81,7 +84,6 @@ public final class AccessLog implements AutoCloseable {
         open().close();
     }
 
-    /** Begins to write. */
     public void start() {
         writer.start();
     }
@@ -120,7 +122,7 @@ public final class AccessLog implements AutoCloseable {
         flush();
     }
 
-    /** Opens the file for each batch, so a file that logrotate has moved needs no signal. */
+    /** Writes the queued entries. Reopens the file each time, so logrotate needs no signal. */
     void flush() {
         final List<Entry> batch = new ArrayList<>();
         if (waiting.drainTo(batch) == 0) {
@@ -151,7 +153,7 @@ public final class AccessLog implements AutoCloseable {
     }
 
     private void rotate() throws IOException {
-        // A link, such as /dev/stdout, leads to a file that somebody else manages.
+        // A symbolic link, such as /dev/stdout, points to a file that is managed elsewhere.
         if (!Files.isSymbolicLink(file)) {
             Files.move(
                     file,
@@ -196,7 +198,6 @@ public final class AccessLog implements AutoCloseable {
                 .removeNulls();
     }
 
-    /** Adds its metrics. */
     public void collect(final Samples samples) {
         samples.add("berth_front_access_log_dropped_total", "Access log lines dropped", dropped());
     }
@@ -205,7 +206,7 @@ public final class AccessLog implements AutoCloseable {
         return dropped.sum();
     }
 
-    /** Writes the lines that still wait. */
+    /** Writes the queued lines and stops the writer thread. */
     @Override
     public void close() {
         writer.close();

@@ -1,11 +1,11 @@
 package io.berth.front.http;
 
 /**
- * One tenant's shares of a server. Safe from any thread.
+ * One tenant's shares of the server's connections, requests and body memory. Thread-safe.
  *
- * @param requests that wait for their response, with or without a connection.
- * @param uploadThreshold requests get half of the memory: to refuse one does no harm, but to drop a
- *     result does.
+ * @param requests the share of requests awaiting a response, even if their connection has closed.
+ * @param uploadThreshold the memory use at which uploads are limited. It is half of the memory,
+ *     because rejecting a request is harmless but dropping a result is not.
  */
 record Account(
         String tenant,
@@ -13,10 +13,10 @@ record Account(
         Shares.Share requests,
         Shares.Share bodyBytes,
         long uploadThreshold) {
-    /** Bodies up to this are bounded by their number, so small calls go on beside large ones. */
+    /** Bodies up to this size are not counted, so large calls can't block small ones. */
     private static final int SMALL_BODY = 8 << 10;
 
-    /** Takes memory for a request body that grows, and returns whether there was some. */
+    /** Reserves memory for a growing request body. Returns false if none is available. */
     boolean reserveUpload(final int oldLength, final int newLength) {
         return bodyBytes.tryTake(counted(newLength) - counted(oldLength), uploadThreshold);
     }

@@ -1,16 +1,15 @@
 package io.berth.front.http;
 
-/** Decides who is let in. It refuses with a {@link LambdaError}. Asked from any thread. */
+/** Authenticates requests, and rejects them by throwing {@link LambdaError}. Thread-safe. */
 public interface Authenticator {
     /**
-     * Looks at the head of every request, before memory is spent on its body.
+     * Checks a request's headers before any memory is spent on its body.
      *
-     * @return the tenant that the request claims to be of, or {@link Shares#NO_TENANT}. The claim
-     *     only chooses the shares that the request uses: a signature can't be checked without the
-     *     body.
+     * @return the tenant that the request claims, or {@link Shares#NO_TENANT}. The claim only
+     *     selects whose shares are charged, since a signature can't be verified without the body.
      */
     String admit(Request request);
 
-    /** Says whose a whole request is. */
+    /** Authenticates a complete request and returns its caller. */
     Caller identify(Request request);
 }

@@ -1,10 +1,10 @@
 package io.berth.front.http;
 
 /**
- * Who has sent a request.
+ * The sender of a request.
  *
- * @param region that its client was set to; a cell has none, and says this one in ARNs.
- * @param accessKeyId empty where it has shown none.
+ * @param region the client's configured region, which is echoed in ARNs; a cluster has no region.
+ * @param accessKeyId the ID of the access key, or empty if the request had none.
  */
 public record Caller(String tenant, String region, String accessKeyId) {
     public static final String DEFAULT_REGION = "us-east-1";

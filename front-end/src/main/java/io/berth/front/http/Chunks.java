@@ -2,16 +2,16 @@ package io.berth.front.http;
 
 import java.util.concurrent.CompletableFuture;
 
-/** A body that is sent as it comes. A chunk is asked for when the one before it has left. */
+/** A streamed response body. Each chunk is requested after the previous one has been sent. */
 public interface Chunks {
     /**
-     * Must not block.
+     * Requests the next chunk without blocking.
      *
-     * @return completes with null at the end. A failure cuts the connection, so that the peer does
-     *     not take the body for whole.
+     * @return a future that completes with null at the end of the body. A failure closes the
+     *     connection, so that the client does not mistake a truncated body for a complete one.
      */
     CompletableFuture<byte[]> next();
 
-    /** The peer has gone, and nothing more is asked for. */
+    /** Signals that no more chunks will be requested, usually because the client disconnected. */
     void abandon();
 }

@@ -40,11 +40,11 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /**
- * One connection: a request at a time, answered in order. To close it ends no call: the peer may
- * come again for the result. All on the thread of its channel.
+ * Handles the requests of one connection, one at a time and in order. Closing the connection
+ * cancels no call, as the client may retry to get the result. Runs on the channel's event loop.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
-    /** A body must move by so much within the idle limit. Netty copies no more at a time. */
+    /** Bytes per write, which limits Netty's copies; also the least progress per idle timeout. */
     private static final int SLICE = 64 << 10;
 
     private static final int USUAL_HEAD = 256;
@@ -53,11 +53,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private enum State {
         IDLE,
-        /** The route looks at the head, and the body waits. */
+        /** The route is checking the request's headers, and reading the body is paused. */
         ADMITTING,
         RECEIVING,
         ANSWERING,
-        /** Most clients read a refusal only when they have sent all. */
+        /** Skipping a rejected request's body: most clients read the error only after sending. */
         DISCARDING
     }
 
@@ -73,16 +73,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean isLast;
     private boolean isOldHttp;
 
-    /** The peer sends no more. The requests that it has sent are still answered. */
+    /** Whether the client has half-closed. Requests already received still get responses. */
     private boolean hasPeerStopped;
 
-    /** The tenant that has used the connection last. */
+    /** The account of the tenant that last used this connection. */
     private Account owner;
 
-    /** The tenant of the current request. */
+    /** The account of the current request's tenant. */
     private Account account;
 
-    /** The refusal of a request that has no body, so that its connection can stay open. */
+    /** The error for a bodiless request, deferred to its end so the connection can stay open. */
     private LambdaError deferredRefusal;
 
     private long beganNs;
@@ -270,7 +270,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A proxy sends the requests of several tenants over one connection. */
+    /** Charges the connection to another tenant; a proxy may share it among several tenants. */
     private void claim(final Account next) {
         traffic.releaseConnection(channel, owner);
         owner = traffic.withoutTenant;
@@ -312,7 +312,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (!channel.isActive()) {
             dropAnswer();
         } else if (!hasBody) {
-            // The encoder would end a chunked body that must not be there.
+            // Otherwise the encoder would write a final chunk, but a HEAD response has no body.
             head.headers().remove(HttpHeaderNames.TRANSFER_ENCODING);
             response.abandon();
             channel.write(head, channel.voidPromise());
@@ -322,7 +322,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (response.body().length > SLICE) {
             write(head, () -> writeSlices(response.body(), 0, this::endBody));
         } else if (head.status() == HttpResponseStatus.OK && !hasTls) {
-            // This bypasses the pipeline. The encoder has special rules only for other statuses.
+            // Bypass the pipeline for speed. The encoder has no special rules for status 200.
             waitForPeer();
             afterWrite(
                     ShortWrites.writeAndFlush(
@@ -359,7 +359,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (isLast) {
             headers.add(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }
-        // With the date of a 403, SDKs correct a clock that has spoilt their signature.
+        // SDKs use the Date of a 403 to correct the clock skew that invalidated their signature.
         if (response.status() == HttpResponseStatus.FORBIDDEN.code()
                 || !headers.contains(HttpHeaderNames.DATE)) {
             headers.set(HttpHeaderNames.DATE, HttpDate.now());

@@ -1,6 +1,6 @@
 package io.berth.front.http;
 
-/** Tells code that runs below a blocking handler whose request it serves. */
+/** Gives code called by a blocking handler thread-local access to the current request. */
 public final class CurrentRequest {
     private static final ThreadLocal<Request> CURRENT = new ThreadLocal<>();
 

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** Takes requests through the gate to their routes, and has an answer whatever happens there. */
+/** Authenticates requests, passes them to their routes, and turns any failure into a response. */
 final class Dispatcher {
-    /** To hash or parse more would hold up the other connections of a thread. */
+    /** Larger bodies are hashed and parsed in a thread pool, so as not to stall the event loop. */
     private static final int LARGE_BODY = 64 << 10;
 
     private final Routes routes;
@@ -46,10 +46,8 @@ final class Dispatcher {
     }
 
     /**
-     * Checks the head of a request.
-     *
-     * @return null if the gate has admitted it and that is enough; else the route's {@link
-     *     Routes.Admission}.
+     * Checks a request's headers with the authenticator and the route's {@link Routes.Admission}.
+     * Returns the result of that admission check, or null if the route has none.
      */
     CompletableFuture<String> admit(final Request request) {
         final String tenant = gate.admit(request);
@@ -66,8 +64,9 @@ final class Dispatcher {
     }
 
     /**
-     * @param account from which the request has been taken; it is released here.
-     * @param answer hears once, on any thread, and releases the room of the body that it gets.
+     * Runs the request's handler, then releases the upload and the request's slot in the account.
+     *
+     * @param answer called once, on any thread; it must release the response body's memory.
      */
     void dispatch(
             final Request request,

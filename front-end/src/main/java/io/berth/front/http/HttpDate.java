@@ -3,7 +3,7 @@ package io.berth.front.http;
 import io.netty.handler.codec.DateFormatter;
 import java.util.Date;
 
-/** The value of the Date header, which is formatted once a second. Safe from any thread. */
+/** The value of the Date header, cached for one second. Thread-safe. */
 record HttpDate(long second, String text) {
     private static volatile HttpDate last = new HttpDate(-1, "");
 

@@ -1,10 +1,10 @@
 package io.berth.front.http;
 
 /**
- * What bounds the memory of a server.
+ * The limits that bound a server's memory use.
  *
- * @param connections open at a time.
- * @param bodyBytes of all larger requests and answers together.
- * @param idleNs a peer that neither sends nor reads for so long, while it is its turn, is cut off.
+ * @param connections the maximum number of open connections.
+ * @param bodyBytes the total memory for large request and response bodies.
+ * @param idleNs how long the server waits for a client to send or read before it disconnects.
  */
 public record HttpLimits(int connections, long bodyBytes, long idleNs) {}

@@ -29,13 +29,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Serves routes over HTTP/1.1, with a thread for every two processors. */
+/** Serves routes over HTTP/1.1. */
 public final class HttpServer implements AutoCloseable {
-    /** That serve connections. */
+    /** The number of event loop threads: one per two CPUs, from 1 to 4. */
     public static final int THREADS =
             Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
 
-    /** Tells a connection to take no further request. */
+    /** The pipeline event that tells a connection to accept no more requests. */
     static final Object DRAIN = new Object();
 
     private static final long DRAIN_POLL_NS = 5_000_000;
@@ -53,9 +53,7 @@ public final class HttpServer implements AutoCloseable {
     private ExecutorService handshakes;
     private Channel listener;
 
-    /**
-     * @param log hears of failures that are the server's own.
-     */
+    /** Creates a server. {@code log} receives a message for each internal error. */
     public HttpServer(
             final Routes routes,
             final Authenticator gate,
@@ -67,14 +65,12 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Requires TLS for all routes but those that {@link Route#allowsPlainText allow plain text}.
-     * Call it before {@link #listen}.
-     *
-     * @param context is asked for each new connection.
+     * Requires TLS except on routes that {@link Route#allowsPlainText allow plain text}. Call this
+     * before {@link #listen}. {@code context} is queried for each new connection.
      */
     public void requireTls(final Supplier<SslContext> context) {
         tls = context;
-        // A handshake that finds the queue full closes its connection.
+        // If the handshake queue is full, the new connection is closed.
         handshakes =
                 new ThreadPoolExecutor(
                         THREADS,
@@ -86,16 +82,12 @@ public final class HttpServer implements AutoCloseable {
         dispatcher.requireTls();
     }
 
-    /** Has each response logged. Call it before {@link #listen}. */
+    /** Logs every response. Call this before {@link #listen}. */
     public void logTo(final AccessLog accessLog) {
         dispatcher.logTo(accessLog);
     }
 
-    /**
-     * Begins to serve.
-     *
-     * @return the port, which the system chooses where the address has 0.
-     */
+    /** Starts serving and returns the bound port, which the system chooses if the port is 0. */
     public int listen(final InetSocketAddress address) throws IOException {
         final ChannelFuture bound =
                 new ServerBootstrap()
@@ -122,7 +114,6 @@ public final class HttpServer implements AutoCloseable {
         return ((InetSocketAddress) listener.localAddress()).getPort();
     }
 
-    /** Gives each event loop of this server to the consumer. */
     public void forEachLoop(final Consumer<EventLoop> consumer) {
         threads.forEach(loop -> consumer.accept((EventLoop) loop));
     }
@@ -136,11 +127,7 @@ public final class HttpServer implements AutoCloseable {
         channel.pipeline().addLast(new RequestDecoder(), new HttpResponseEncoder(), connection);
     }
 
-    /**
-     * Takes no more requests, and waits until those that it has are answered.
-     *
-     * @return whether they are.
-     */
+    /** Stops accepting requests and waits for those in flight. Returns false on timeout. */
     public boolean drain(final long limitNs) {
         if (listener != null) {
             listener.close().awaitUninterruptibly();
@@ -156,7 +143,6 @@ public final class HttpServer implements AutoCloseable {
         return true;
     }
 
-    /** Adds its metrics. */
     public void collect(final Samples samples) {
         traffic.collect(samples);
     }

@@ -11,11 +11,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The JSON of requests and answers. Safe from any thread. */
+/** JSON helpers for requests and responses. Thread-safe. */
 public final class Json {
     public static final ObjectMapper MAPPER = new ObjectMapper();
 
-    /** A factory is shared until it has read this much, which bounds the names that it keeps. */
+    /** The shared factory is replaced after this many bytes, to bound its field name cache. */
     private static final int SHARED_BYTES = 32 << 10;
 
     private static final AtomicLong SHARED_READ = new AtomicLong();
@@ -24,8 +24,8 @@ public final class Json {
     private Json() {}
 
     /**
-     * Returns a parser with the default limits for a text of a caller. Making a factory costs more
-     * than reading a short text, so such texts share one.
+     * Returns a parser with default limits for untrusted JSON. Short texts share a factory, because
+     * creating a factory costs more than parsing them.
      */
     public static JsonParser parser(final byte[] json) throws IOException {
         final JsonFactory factory = shared;
@@ -37,8 +37,8 @@ public final class Json {
     }
 
     /**
-     * For one text of a caller or a function. A factory that stays keeps thousands of the names
-     * that it has read, however long.
+     * Returns a single-use factory for JSON from a caller or function. A long-lived factory would
+     * cache thousands of field names of any length.
      */
     public static JsonFactory factory(final StreamReadConstraints limits) {
         return JsonFactory.builder()
@@ -47,7 +47,7 @@ public final class Json {
                 .build();
     }
 
-    /** Reads one text of a caller or a function. */
+    /** Parses untrusted JSON from a caller or function. */
     public static JsonNode tree(final byte[] json, final StreamReadConstraints limits)
             throws IOException {
         return MAPPER.reader().with(factory(limits)).readTree(json);
@@ -57,7 +57,7 @@ public final class Json {
         return MAPPER.createObjectNode();
     }
 
-    /** A tree, map, list or record in UTF-8. */
+    /** Serialises a tree, map, list or record as UTF-8 JSON. */
     public static byte[] bytes(final Object value) {
         try {
             return MAPPER.writeValueAsBytes(value);

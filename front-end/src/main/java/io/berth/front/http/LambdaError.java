@@ -5,19 +5,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A refusal as Lambda words it. Thrown by a route, or the failure of its future, it is the answer.
- */
+/** An error in Lambda's format. It becomes the response if a route throws or fails with it. */
 public final class LambdaError extends RuntimeException {
-    /** The reason of a 429 at a function's reserved concurrency. */
+    /** The {@code Reason} of a 429 response when a function reaches its reserved concurrency. */
     public static final String RESERVED_CONCURRENCY =
             "ReservedFunctionConcurrentInvocationLimitExceeded";
 
     private static final String RATE_EXCEEDED = "Rate Exceeded.";
 
-    /**
-     * Lambda's model spells the field {@code Message} for these, {@code message} for the others.
-     */
+    /** The error types whose JSON field Lambda spells {@code Message}, not {@code message}. */
     private static final Set<String> CAPITAL_MESSAGE =
             Set.of(
                     "ResourceNotFoundException",
@@ -31,9 +27,7 @@ public final class LambdaError extends RuntimeException {
     private long retryAfterSeconds;
     private String detail;
 
-    /**
-     * @param status SDKs repeat a request after 429 and 5xx, and after no other.
-     */
+    /** Creates an error. SDKs retry a request only if {@code status} is 429 or 5xx. */
     public LambdaError(final int status, final String type, final String message) {
         super(message, null, false, false);
         this.status = status;
@@ -49,16 +43,12 @@ public final class LambdaError extends RuntimeException {
         return new LambdaError(400, "InvalidRequestContentException", message);
     }
 
-    /**
-     * @param what in the singular, as the subject of a sentence.
-     */
+    /** Returns the error for an unsupported feature. {@code what} is a singular noun phrase. */
     public static LambdaError unsupported(final String what) {
         return invalidParameter(what + " is not supported by Berth.");
     }
 
-    /**
-     * @param violations each made by {@link #violation}.
-     */
+    /** Returns a ValidationException that lists messages created by {@link #violation}. */
     public static LambdaError validation(final List<String> violations) {
         return new LambdaError(
                 400,
@@ -70,9 +60,7 @@ public final class LambdaError extends RuntimeException {
                                 String.join("; ", violations)));
     }
 
-    /**
-     * @param constraint what follows "Member must".
-     */
+    /** Formats one validation failure. {@code constraint} is the text after "Member must". */
     public static String violation(
             final Object value, final String field, final String constraint) {
         return "Value '%s' at '%s' failed to satisfy constraint: Member must %s"
@@ -91,12 +79,12 @@ public final class LambdaError extends RuntimeException {
         return new LambdaError(409, "ResourceConflictException", message);
     }
 
-    /** The function may have run, so the status is one that no SDK repeats. */
+    /** Reports that the function may have run, with a status that SDKs do not retry. */
     public static LambdaError outcomeUnknown(final String why) {
         return new LambdaError(409, "OutcomeUnknownException", "The function may have run: " + why);
     }
 
-    /** What was asked for is done, so the status is one that no SDK repeats. */
+    /** Reports that the request ran but its result is lost, with a status SDKs do not retry. */
     public static LambdaError resultLost(final String why) {
         return new LambdaError(
                 409,
@@ -109,9 +97,8 @@ public final class LambdaError extends RuntimeException {
     }
 
     /**
-     * @param detail which limit it is. It follows Lambda's words, because SDKs show only the
-     *     message. Lambda itself has the reserved concurrency, so that message stays as it is
-     *     there.
+     * Returns a 429. {@code detail} names the limit and is appended to the message, because SDKs
+     * show nothing else. Only the message for reserved concurrency stays exactly as in Lambda.
      */
     public static LambdaError throttled(
             final String reason, final long retryAfterNs, final String detail) {
@@ -128,17 +115,17 @@ public final class LambdaError extends RuntimeException {
         return error;
     }
 
-    /** The front end itself has no room. */
+    /** Returns a 429 for when the front end itself is out of capacity. */
     public static LambdaError busy(final String detail) {
         return throttled("CallerRateLimitExceeded", 0, detail);
     }
 
-    /** Only where a repeat does no harm. */
+    /** Returns a 500. SDKs retry this status, so use it only where a retry is safe. */
     public static LambdaError service(final String message) {
         return new LambdaError(500, "ServiceException", message);
     }
 
-    /** For the few refusals in which Lambda leaves the field {@code Type} out. */
+    /** Omits the JSON field {@code Type}, as Lambda does for a few errors. */
     public LambdaError withoutTypeField() {
         saysWhoseFault = false;
         return this;
@@ -152,7 +139,6 @@ public final class LambdaError extends RuntimeException {
         return type;
     }
 
-    /** The answer that says it. */
     public Response response() {
         final ObjectNode body = Json.object();
         if (reason != null) {

@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A request with its whole body. For one thread at a time. */
+/** An HTTP request with its fully buffered body. Not thread-safe. */
 public final class Request {
     public static final AsciiString SDK_INVOCATION_ID = AsciiString.cached("amz-sdk-invocation-id");
 
@@ -27,7 +27,7 @@ public final class Request {
             Pattern.compile("(?i)https?://([\\w.:%\\[\\]-]+)(?:/|(?=\\?)|$)(.*)");
     private static final byte[] NOTHING = {};
 
-    /** A tree takes many times the bytes of its text. */
+    /** Limits the token count, because a JSON tree needs many times the memory of its text. */
     private static final StreamReadConstraints LIMITS =
             StreamReadConstraints.builder().maxTokenCount(32_768).build();
 
@@ -71,7 +71,7 @@ public final class Request {
         return '/' + target.group(2);
     }
 
-    /** A random UUID. It is no secret, and a secure source would cost every call a lock. */
+    /** Returns a random UUID. It need not be secret, and SecureRandom would lock on every call. */
     private static String newId() {
         final Random random = ThreadLocalRandom.current();
         return new UUID(
@@ -85,7 +85,7 @@ public final class Request {
         route = routes.find(method(), segments);
     }
 
-    /** What its answer has as {@code x-amzn-RequestId}: the same in each attempt of an SDK. */
+    /** Returns the {@code x-amzn-RequestId}, which stays the same across an SDK's retries. */
     public String id() {
         return id;
     }
@@ -98,17 +98,17 @@ public final class Request {
         return head.method().name();
     }
 
-    /** As it was sent, percent-encoded. */
+    /** Returns the path as sent, still percent-encoded. */
     public String rawPath() {
         return uri.rawPath();
     }
 
-    /** As it was sent, without the question mark. */
+    /** Returns the query string as sent, without the question mark. */
     public String rawQuery() {
         return uri.rawQuery();
     }
 
-    /** What stands for {@code {name}} in the route's pattern, decoded. */
+    /** Returns the decoded path segment that matched {@code {name}} in the route's pattern. */
     public String parameter(final String name) {
         final String segment = segments[route.indexOf(name)];
         try {
@@ -120,14 +120,14 @@ public final class Request {
         }
     }
 
-    /** What stands for {@code *} in the route's pattern, as it was sent, with a slash before it. */
+    /** Returns the undecoded path that matched the route's {@code *}, with a leading slash. */
     public String rest() {
         return "/"
                 + String.join(
                         "/", Arrays.copyOfRange(segments, route.fixedLength(), segments.length));
     }
 
-    /** The parameters of the query, decoded. */
+    /** Returns the decoded query parameters. */
     public Map<String, List<String>> query() {
         try {
             return uri.parameters();
@@ -136,7 +136,7 @@ public final class Request {
         }
     }
 
-    /** The first value of that name; null: there is none. */
+    /** Returns the first value of the query parameter, or null if it is absent. */
     public String query(final String name) {
         final List<String> values = query().get(name);
         return values == null ? null : values.get(0);
@@ -146,7 +146,7 @@ public final class Request {
         return head.headers();
     }
 
-    /** The first value of that name; null: there is none. */
+    /** Returns the first value of the header, or null if it is absent. */
     public String header(final CharSequence name) {
         return head.headers().get(name);
     }
@@ -160,15 +160,12 @@ public final class Request {
         body = whole.whole();
     }
 
-    /**
-     * Takes room, until the answer, for what a route has made of the body. Refuses where there is
-     * none.
-     */
+    /** Reserves memory for a copy of the body until the response; throws a 429 if none is free. */
     public void countCopy(final int length) {
         upload.countCopy(length);
     }
 
-    /** The body, which must be a JSON object or empty. */
+    /** Parses the body, which must be a JSON object or empty. */
     public ObjectNode json() {
         try {
             if ((body.length == 0 ? Json.object() : Json.tree(body, LIMITS))
@@ -182,20 +179,18 @@ public final class Request {
         }
     }
 
-    /** The address of the other end of its connection. */
+    /** Returns the IP address of the connection's remote end. */
     public String sourceIp() {
         return peer.getAddress().getHostAddress();
     }
 
-    /** Where the peer has reached the front end, such as {@code http://localhost:9000}. */
+    /** Returns the front end's URL as the client sees it, such as {@code http://localhost:9000}. */
     public String baseUrl() {
         return (hasTls || "https".equals(header("X-Forwarded-Proto")) ? "https://" : "http://")
                 + headers().get("Host", "localhost");
     }
 
-    /**
-     * Whose it is. On a route that is {@link Route#open} it is this that checks, and may refuse.
-     */
+    /** Returns the caller. On an {@link Route#open open} route this authenticates and may throw. */
     public Caller caller() {
         if (caller == null) {
             caller = gate.identify(this);
@@ -203,14 +198,13 @@ public final class Request {
         return caller;
     }
 
-    /** The caller's tenant. */
     public String tenant() {
         return caller().tenant();
     }
 
     /**
-     * Returns the tenant whose shares the request uses, or {@link Shares#NO_TENANT}. It is known
-     * from the head on, and proves nothing: {@link #tenant} does.
+     * Returns the tenant whose shares the request uses, or {@link Shares#NO_TENANT}. The value
+     * comes from the headers and is not authenticated; use {@link #tenant} for authorisation.
      */
     public String chargedTenant() {
         return chargedTenant;

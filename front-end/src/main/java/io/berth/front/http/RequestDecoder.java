@@ -7,14 +7,14 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 
 /**
- * Decodes the requests of a connection. When a peer stops sending, the epoll transport reads all
- * that it has sent at once, even while reading is paused. That must not fill the heap.
+ * Decodes a connection's requests and limits the input buffered while reading is paused. When a
+ * client half-closes, the epoll transport reads all pending data, which must not fill the heap.
  */
 final class RequestDecoder extends HttpRequestDecoder {
     private static final int MAX_LINE = 8 << 10;
     private static final int MAX_HEADERS = 16 << 10;
 
-    /** A few reads may be under way when reading is paused. */
+    /** The bytes tolerated after reading is paused, since a few reads may still be in flight. */
     static final int MAX_UNASKED_BYTES = 256 << 10;
 
     private int unaskedBytes;
@@ -44,7 +44,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     public void userEventTriggered(final ChannelHandlerContext context, final Object event)
             throws Exception {
         if (event == ChannelInputShutdownEvent.INSTANCE) {
-            // The superclass would make an error of a request that was cut off.
+            // Skip the superclass, which would report a truncated request as an error.
             context.fireUserEventTriggered(event);
         } else {
             super.userEventTriggered(context, event);

@@ -4,7 +4,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 
-/** An answer. Made for one request. */
+/** An HTTP response. Each instance is used for only one request. */
 public final class Response {
     public static final String JSON = "application/json";
     private static final byte[] NOTHING = {};
@@ -24,9 +24,7 @@ public final class Response {
         }
     }
 
-    /**
-     * @param contentType null: none is said.
-     */
+    /** Creates a response. A null {@code contentType} omits the Content-Type header. */
     public static Response of(final int status, final String contentType, final byte[] body) {
         return new Response(status, contentType, body, null);
     }
@@ -35,9 +33,7 @@ public final class Response {
         return of(status, null, NOTHING);
     }
 
-    /**
-     * @param value a tree, map, list or record.
-     */
+    /** Creates a JSON response from a tree, map, list or record. */
     public static Response json(final int status, final Object value) {
         return of(status, JSON, Json.bytes(value));
     }
@@ -48,9 +44,9 @@ public final class Response {
     }
 
     /**
-     * Adds a header. Those that frame the body are the server's, which overwrites them.
+     * Adds a header. The server overwrites Connection, Content-Length and Transfer-Encoding.
      *
-     * @throws IllegalArgumentException where HTTP does not allow the name or the value.
+     * @throws IllegalArgumentException if HTTP does not allow the name or the value.
      */
     public Response header(final CharSequence name, final String value) {
         headers.add(name, value);
@@ -69,7 +65,7 @@ public final class Response {
         return body;
     }
 
-    /** Null where the body is whole. */
+    /** Returns the streamed body, or null if the response is not streamed. */
     public Chunks chunks() {
         return chunks;
     }

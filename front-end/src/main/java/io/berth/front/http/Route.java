@@ -2,14 +2,14 @@ package io.berth.front.http;
 
 import java.util.Arrays;
 
-/** One method and path, what answers there, and who may ask. */
+/** An HTTP method and path pattern, with its handler and access rules. */
 public final class Route {
     private static final String ANY = "*";
 
     private final String method;
     private final String[] pattern;
 
-    /** The name of each segment of the pattern that is a parameter, and null for the others. */
+    /** The parameter name for each segment of the pattern, or null for a literal segment. */
     private final String[] parameters;
 
     private final boolean hasRest;
@@ -36,19 +36,19 @@ public final class Route {
                         .toArray(String[]::new);
     }
 
-    /** Takes bodies up to so many bytes in place of 1 MiB. */
+    /** Sets the maximum size of a request body. The default is 1 MiB. */
     public Route maxBody(final int bytes) {
         maxBody = bytes;
         return this;
     }
 
-    /** Needs no access key, unless its handler asks for {@link Request#caller}. */
+    /** Makes the route usable without a key, unless its handler calls {@link Request#caller}. */
     public Route open() {
         isOpen = true;
         return this;
     }
 
-    /** Is served without TLS too, on a server that has it. Only for routes that carry no secret. */
+    /** Allows plain HTTP even if the server has TLS. Only for routes that carry no secrets. */
     public Route allowsPlainText() {
         needsTls = false;
         return this;
@@ -58,25 +58,25 @@ public final class Route {
         return needsTls;
     }
 
-    /** Takes the ticket of the page in place of a signature, too. */
+    /** Accepts a web console ticket as an alternative to a signature. */
     public Route forPage() {
         isForPage = true;
         return this;
     }
 
-    /** A failure of its handler that nobody has foreseen is answered so that no SDK repeats it. */
+    /** Marks the route as an invocation: unexpected failures get a status SDKs do not retry. */
     public Route runsFunction() {
         runsFunction = true;
         return this;
     }
 
-    /** Lets the route refuse a request, or name its tenant, before its body is read. */
+    /** Sets a check that rejects a request, or determines its tenant, before the body is read. */
     public Route admittedBy(final Routes.Admission check) {
         admission = check;
         return this;
     }
 
-    /** Null if the gate alone admits requests. */
+    /** Returns the route's admission check, or null if only the authenticator checks requests. */
     Routes.Admission admission() {
         return admission;
     }
@@ -85,7 +85,7 @@ public final class Route {
         return isOpen;
     }
 
-    /** Returns whether it was marked with {@link #runsFunction}. */
+    /** Returns whether this route was marked with {@link #runsFunction}. */
     public boolean isInvocation() {
         return runsFunction;
     }

@@ -6,26 +6,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** What a server answers. All routes are added before it starts; the first that matches counts. */
+/** A server's routing table; the first match wins. Add all routes before the server starts. */
 public final class Routes {
     private static final int BLOCKING_THREADS = 16;
 
-    /** Runs on a thread that serves many connections, and must not block. */
+    /** A request handler that runs on an event loop and must not block. */
     @FunctionalInterface
     public interface Handler {
         CompletableFuture<Response> handle(Request request);
     }
 
-    /** Runs on one of a few threads that may wait for the cell. */
+    /** A request handler that runs in a small thread pool and may wait for the cluster. */
     @FunctionalInterface
     public interface BlockingHandler {
         Response handle(Request request);
     }
 
-    /** Looks at the head of a request. Like a {@link Handler}, it must not block. */
+    /** Checks a request before its body is read. Like a {@link Handler}, it must not block. */
     @FunctionalInterface
     public interface Admission {
-        /** Completes with the tenant whose shares the request uses, or fails with a refusal. */
+        /** Completes with the tenant whose shares the request uses, or fails to reject it. */
         CompletableFuture<String> tenantOf(Request head);
     }
 
@@ -38,17 +38,16 @@ public final class Routes {
         blocking = new TenantPool("berth-front-blocking", BLOCKING_THREADS)::of;
     }
 
-    /**
-     * @param blocking runs the handlers that wait.
-     */
+    /** Creates a routing table whose blocking handlers run on the given executor. */
     public Routes(final Executor blocking) {
         this.blocking = tenant -> blocking;
     }
 
     /**
-     * @param method {@code *}: any.
-     * @param path such as {@code /functions/{name}/code}; with {@code /*} at its end all below it,
-     *     too.
+     * Adds a route. The method {@code *} matches any method.
+     *
+     * @param path a pattern such as {@code /functions/{name}/code}; a trailing {@code /*} also
+     *     matches all paths below it.
      */
     public Route add(final String method, final String path, final Handler handler) {
         final Route route = new Route(method, path, handler);
@@ -56,15 +55,13 @@ public final class Routes {
         return route;
     }
 
-    /** As {@link #add}, for a handler that waits. */
+    /** Like {@link #add}, for a handler that blocks. */
     public Route addBlocking(
             final String method, final String path, final BlockingHandler handler) {
         return addBlocking(method, path, blocking, handler);
     }
 
-    /**
-     * As {@link #addBlocking}, with a thread of its own, so that it never waits for the cluster.
-     */
+    /** Like {@link #addBlocking}, but on a dedicated thread that cluster calls can't hold up. */
     public Route addWithOwnThread(
             final String method, final String path, final BlockingHandler handler) {
         return addBlocking(method, path, new TenantPool("berth-front-local", 1)::of, handler);
@@ -84,7 +81,7 @@ public final class Routes {
                                 threads.apply(request.chargedTenant())));
     }
 
-    /** Returns a tenant's share of the threads that may wait; see {@link TenantPool#of}. */
+    /** Returns a tenant's executor for blocking work; see {@link TenantPool#of}. */
     public Executor blocking(final String tenant) {
         return blocking.apply(tenant);
     }

@@ -5,18 +5,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Divides a bounded resource among tenants. Safe from any thread.
+ * Divides a bounded resource among tenants. Thread-safe.
  *
- * <p>Any tenant may take what is free below the limit, so a lone tenant gets all of it. What it
- * holds can't be taken back, so a reserve of a quarter lies above the limit. A tenant may use the
- * reserve while it holds less than the others together, and no more than it leaves free. Thus no
- * tenant can empty the reserve. All requests without a known tenant share a sixteenth of the limit.
+ * <p>Any tenant may take what is free below the limit, so a lone tenant can get all of it. Since
+ * nothing can be revoked, there is an extra reserve of a quarter of the limit. A tenant may use the
+ * reserve if it holds less than all others together, and no more than remains free, so no tenant
+ * can exhaust it. Requests without a known tenant share a sixteenth of the limit.
  */
 public final class Shares {
-    /** Stands for the tenant of a request whose tenant is not known. */
+    /** The tenant name for requests whose tenant is unknown. */
     public static final String NO_TENANT = "";
 
-    /** Keeps the reserve and the share without a tenant usable under a small limit. */
+    /** The minimum size of the reserve and of the {@link #NO_TENANT} share, for small limits. */
     private static final int SMALLEST_PART = 4;
 
     private final long limit;
@@ -32,19 +32,19 @@ public final class Shares {
     }
 
     /**
-     * @param tenant one that exists, or {@link #NO_TENANT}. Shares are never removed, so a name
-     *     that a request merely claims must not be passed.
+     * Returns the share of an existing tenant or of {@link #NO_TENANT}. Shares are never removed,
+     * so never pass an unchecked name from a request.
      */
     public Share of(final String tenant) {
         return byTenant.computeIfAbsent(tenant, name -> new Share(!name.equals(NO_TENANT)));
     }
 
-    /** Returns what all tenants hold together. */
+    /** Returns the amount that all tenants hold together. */
     public long total() {
         return total.get();
     }
 
-    /** What one tenant holds. */
+    /** One tenant's share of the resource. */
     public final class Share {
         private final AtomicLong held = new AtomicLong();
         private final boolean hasTenant;
@@ -53,15 +53,12 @@ public final class Shares {
             this.hasTenant = hasTenant;
         }
 
-        /** Takes the amount if the tenant may have it, and returns whether it did. */
+        /** Takes the amount if the tenant's share allows it, and returns whether it did. */
         public boolean tryTake(final long amount) {
             return tryTake(amount, limit);
         }
 
-        /**
-         * @param threshold once all tenants together hold this much, the rule of the reserve
-         *     applies.
-         */
+        /** Takes the amount; the rule for the reserve applies once the total is at threshold. */
         boolean tryTake(final long amount, final long threshold) {
             if (amount == 0) {
                 return true;

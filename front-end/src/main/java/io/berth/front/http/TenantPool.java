@@ -11,8 +11,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A thread pool in which tenants take turns. Each has its {@link Shares share} of the threads and
- * of the queue. The threads exist only while there is work. Safe from any thread.
+ * A thread pool that serves tenants round-robin. Each tenant gets a {@link Shares share} of the
+ * threads and of the queue. Idle threads exit. Thread-safe.
  */
 public final class TenantPool {
     static final int MAX_WAITING = 1_024;
@@ -25,7 +25,7 @@ public final class TenantPool {
     private final Shares waiting;
     private final Executor threads;
 
-    /** The tenants that have waiting tasks, in the order of their turns. */
+    /** The waiting tasks by tenant, in round-robin order. */
     private final Map<String, Queue<Runnable>> queues = new LinkedHashMap<>();
 
     public TenantPool(final String name, final int threadCount) {
@@ -35,7 +35,7 @@ public final class TenantPool {
     public TenantPool(final String name, final int threadCount, final int maxWaiting) {
         running = new Shares(threadCount);
         waiting = new Shares(maxWaiting);
-        // The shares bound the number of threads.
+        // The executor is unbounded because the shares in "running" limit the thread count.
         threads =
                 new ThreadPoolExecutor(
                         0,
@@ -51,9 +51,7 @@ public final class TenantPool {
         return CURRENT.get();
     }
 
-    /**
-     * The executor throws {@link LambdaError#busy} when the tenant's share of the queue is full.
-     */
+    /** Returns a tenant's executor, which throws a 429 when its share of the queue is full. */
     public Executor of(final String tenant) {
         return task -> add(tenant, task);
     }
@@ -80,7 +78,7 @@ public final class TenantPool {
         }
     }
 
-    /** Returns the first waiting tenant that gets a thread, or null. */
+    /** Reserves a thread for the first waiting tenant that may have one; returns it, or null. */
     private String takeThread() {
         for (final String tenant : queues.keySet()) {
             if (running.of(tenant).tryTake(1)) {

@@ -7,16 +7,14 @@ import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;
 
 /**
- * Starts TLS on a connection whose first bytes ask for it. Other connections stay open, so that
- * health checks work and other requests can be told what is wrong.
+ * Starts TLS if a connection's first bytes are a TLS handshake. Plain connections stay open, so
+ * that health checks work and other requests get an error that explains the problem.
  */
 final class TlsDetector extends OptionalSslHandler {
     private final Executor handshakes;
     private final Runnable onTls;
 
-    /**
-     * @param handshakes runs their cryptography, which would hold up the event loop.
-     */
+    /** {@code handshakes} runs the handshake cryptography, which would stall the event loop. */
     TlsDetector(final SslContext context, final Executor handshakes, final Runnable onTls) {
         super(context);
         this.handshakes = handshakes;

@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
-/** What a server holds and has done. Safe from any thread. */
+/** Tracks a server's connections, requests, body memory and metrics. Thread-safe. */
 final class Traffic {
-    /** Connections without a tenant may always be this many, and more while there is room. */
+    /** The connections without a tenant that are always allowed, on top of any unused capacity. */
     static final int MIN_UNCLAIMED = 256;
 
     private static final double[] SECONDS = {
@@ -22,7 +22,7 @@ final class Traffic {
 
     final AtomicInteger connections = new AtomicInteger();
 
-    /** Requests whose route has not answered yet, with or without a connection. */
+    /** Requests whose handler has not responded yet, even if their connection has closed. */
     final Shares running;
 
     final Shares bodyBytes;
@@ -56,8 +56,9 @@ final class Traffic {
     }
 
     /**
-     * Notes that a connection without a tenant is new or in use. If there are too many, the least
-     * recently used one is closed: a new one may be a tenant's, which has yet to send its request.
+     * Marks a connection without a tenant as recently used. If there are too many, closes the least
+     * recently used, because a new connection may belong to a tenant that has not sent anything
+     * yet.
      */
     void touchUnclaimed(final Channel channel) {
         final Channel oldest;
@@ -74,7 +75,7 @@ final class Traffic {
         oldest.close();
     }
 
-    /** Ends the count of a connection, which belongs to this account. */
+    /** Stops counting the connection against its owner's account. */
     void releaseConnection(final Channel channel, final Account owner) {
         if (owner == withoutTenant) {
             synchronized (unclaimed) {

@@ -3,7 +3,7 @@ package io.berth.front.http;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
-/** The body of a request while it arrives and is used, and the room that it holds. */
+/** A request's body buffer, and the memory reserved for it until the handler completes. */
 final class Upload {
     private final Account account;
     private final int maxLength;
@@ -13,9 +13,7 @@ final class Upload {
     private int reserved;
     private int copied;
 
-    /**
-     * @param announced its Content-Length; -1: it has none.
-     */
+    /** {@code announced} is the request's Content-Length, or -1 if it has none. */
     Upload(final Account account, final int maxLength, final long announced) {
         this.account = account;
         this.maxLength = maxLength;
@@ -30,7 +28,7 @@ final class Upload {
         }
     }
 
-    /** Room is taken as bytes arrive, so that a peer holds none by announcing them. */
+    /** Appends bytes. Memory is reserved as they arrive, so a Content-Length alone holds none. */
     void add(final ByteBuf part) {
         final int needed = length + part.readableBytes();
         check(needed);

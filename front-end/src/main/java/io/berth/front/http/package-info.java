@@ -1,2 +1,2 @@
-/** HTTP on Netty: requests, answers, routes, and the bounds of connections and memory. */
+/** The HTTP server, built on Netty: requests, responses, routes, and resource limits. */
 package io.berth.front.http;

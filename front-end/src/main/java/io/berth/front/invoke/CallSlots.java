@@ -7,11 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Keeps one tenant from taking every call slot of a front end. Safe from any thread.
+ * Prevents one tenant from taking all call slots of a front end. Thread-safe.
  *
- * <p>The cluster grants a client a fixed number of slots, and a lone tenant may use them all. So
- * the reserve lies in a second client, whose slots are divided by {@link Shares}. A call that gets
- * a slot in neither client waits in the queue of the first.
+ * <p>The cluster grants each client a fixed number of slots, and one tenant may use all of the
+ * first client's. A second client provides a reserve, which is divided by {@link Shares}. A call
+ * that gets a slot in neither client waits in the first client's queue.
  */
 public final class CallSlots implements Invoker {
     private final int slots;
@@ -20,14 +20,12 @@ public final class CallSlots implements Invoker {
     private final CountingInvoker first;
     private final Invoker second;
 
-    /**
-     * @param slots the number that each of the two clients has.
-     */
+    /** {@code slots} is the number of call slots that each of the two clients has. */
     public CallSlots(final Invoker first, final Invoker second, final int slots) {
         this.slots = slots;
         this.first = new CountingInvoker(first, inFirst::decrementAndGet);
         this.second = second;
-        // With the reserve of a quarter, this makes up the slots of the second client.
+        // Shares adds a reserve of a quarter, so 4/5 results in exactly the second client's slots.
         inSecond = new Shares(slots * 4L / 5);
     }
 

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Tells a function that no worker can hold from a cluster that is merely full. The balancer rejects
- * both alike, but only the second is a limit that passes.
+ * Distinguishes a function that is too large for every worker from a cluster that is merely full.
+ * The balancer rejects both alike, but only a full cluster is worth a retry.
  */
 public final class CapacityCheck implements Invoker {
     private final Invoker cluster;
@@ -44,7 +44,7 @@ public final class CapacityCheck implements Invoker {
                 });
     }
 
-    /** The figures of such a rejection are the memory needed and the most that is free. */
+    /** For a lack of memory, limitCurrent is the memory needed and limitAllowed the most free. */
     private static boolean lacksMemory(final InvocationResult end) {
         return end != null
                 && end.end() == ClientEnd.NOT_RUN

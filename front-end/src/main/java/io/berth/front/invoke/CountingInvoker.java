@@ -5,7 +5,7 @@ import io.berth.client.ResultStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
-/** Reports the end of each call once, however it ends. A stream ends with its function's run. */
+/** Runs a callback once when each call completes or fails; for a stream, when its run ends. */
 final class CountingInvoker implements Invoker {
     private final Invoker target;
     private final BiConsumer<Object, Throwable> onEnd;

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
 
-/** A streamed result in the framing of AWS: PayloadChunk events, then one InvokeComplete. */
+/** A streamed result as an AWS event stream: PayloadChunk events, then one InvokeComplete. */
 final class EventStream implements Chunks {
     static final String CONTENT_TYPE = "application/vnd.amazon.eventstream";
 
@@ -25,9 +25,7 @@ final class EventStream implements Chunks {
     private final Supplier<ObjectNode> completion;
     private volatile boolean isComplete;
 
-    /**
-     * @param completion asked when the bytes have ended.
-     */
+    /** {@code completion} supplies the InvokeComplete payload after the last chunk. */
     EventStream(final Chunks bytes, final Supplier<ObjectNode> completion) {
         this.bytes = bytes;
         this.completion = completion;

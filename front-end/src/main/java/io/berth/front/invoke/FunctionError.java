@@ -8,15 +8,11 @@ import io.berth.wire.StartProblemText;
 import java.io.IOException;
 import java.util.Locale;
 
-/**
- * How a function has failed, as the JSON that Lambda's callers read.
- *
- * @param type its {@code errorType}.
- */
+/** A function's failure: its {@code errorType}, and the error JSON in Lambda's format. */
 record FunctionError(String type, byte[] json) {
     private static final String UNKNOWN_TYPE = "Function.Error";
 
-    /** What a runtime has posted stays as it is; all else is put into the same form. */
+    /** Keeps an error object posted by the runtime unchanged, and builds one for other failures. */
     static FunctionError of(final InvocationResult result, final String requestId) {
         final String named = result.attributes().errorType();
         final String type = named.isEmpty() ? typeOf(result.reason()) : named;

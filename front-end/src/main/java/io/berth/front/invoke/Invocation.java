@@ -10,11 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A call that a request asks for.
+ * A function call requested over HTTP.
  *
- * @param sdkInvocationId {@code amz-sdk-invocation-id}, the same in each attempt; null: it has
- *     none.
- * @param attempt by {@code amz-sdk-request}, from 1; 0: it does not say.
+ * @param sdkInvocationId the {@code amz-sdk-invocation-id}, constant across retries, or null.
+ * @param attempt the attempt number in {@code amz-sdk-request}, from 1, or 0 if unknown.
  */
 public record Invocation(
         FunctionName function,
@@ -30,7 +29,7 @@ public record Invocation(
     private static final AsciiString TRACE_ID = AsciiString.cached("X-Amzn-Trace-Id");
     private static final int MAX_TRACE_ID = 512;
 
-    /** With the request's id, its trace id, and the identity that its SDK has given it. */
+    /** Creates a call that carries the request's ID, trace ID and SDK invocation ID. */
     public static Invocation of(
             final Request request,
             final FunctionName function,
@@ -55,7 +54,7 @@ public record Invocation(
                 attemptOf(request));
     }
 
-    /** Some versions of the SDK for Ruby count from 0, so its attempt 1 may be a repeat. */
+    /** Returns the attempt, or 0 if unknown. Some Ruby SDKs count from 0, so 1 may be a retry. */
     private static int attemptOf(final Request request) {
         final int attempt = attemptIn(request.header(SDK_REQUEST));
         return attempt == 1
@@ -75,7 +74,7 @@ public record Invocation(
         return new Invocation(function, payload, other, sdkInvocationId, attempt);
     }
 
-    /** As clients of the cell say it: {@code tenant/NAME[:QUALIFIER]}. */
+    /** Returns the name that cluster clients use: {@code tenant/NAME[:QUALIFIER]}. */
     public String target() {
         return function.tenant() + '/' + function.inCell();
     }

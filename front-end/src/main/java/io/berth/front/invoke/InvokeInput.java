@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
-/** What an Invoke says beside the function's name, checked as Lambda checks it. */
+/** Reads the headers and payload of an Invoke request, and validates them as Lambda does. */
 final class InvokeInput {
     private static final int MAX_CLIENT_CONTEXT = 3_583;
     private static final List<String> TYPES = List.of("RequestResponse", "Event", "DryRun");
@@ -24,7 +24,7 @@ final class InvokeInput {
     private static final String NOT_JSON =
             "Could not parse request body into json: Could not parse payload into json: ";
 
-    // These keep their hash codes, which a string computes for each look-up.
+    // AsciiString keeps its hash code, which Netty would recompute for a String on every lookup.
     private static final AsciiString TYPE = AsciiString.cached("X-Amz-Invocation-Type");
     private static final AsciiString TENANT_ID = AsciiString.cached("X-Amz-Tenant-Id");
     private static final AsciiString DURABLE_NAME =
@@ -34,13 +34,13 @@ final class InvokeInput {
 
     private InvokeInput() {}
 
-    /** Refuses the kinds of call that Berth does not have. */
+    /** Returns whether the request is a DryRun; rejects kinds of call that Berth lacks. */
     static boolean isDryRun(final Request request) {
         final String type = choice(request, TYPE, "invocationType", TYPES);
         if (type.equals("Event")) {
             throw LambdaError.unsupported("The invocation type Event");
         }
-        // To ignore these would break what their sender relies on.
+        // Silently ignoring these headers would break guarantees that the caller relies on.
         if (request.header(TENANT_ID) != null) {
             throw LambdaError.unsupported("TenantId");
         }
@@ -54,9 +54,7 @@ final class InvokeInput {
         return choice(request, LOG_TYPE, "logType", LOG_TYPES).equals("Tail");
     }
 
-    /**
-     * @param allowed the first is the default.
-     */
+    /** Returns the header's value, which must be in {@code allowed}; the first is the default. */
     private static String choice(
             final Request request,
             final AsciiString header,
@@ -72,7 +70,7 @@ final class InvokeInput {
         return value;
     }
 
-    /** Its JSON; empty: there is none. */
+    /** Returns the decoded client context JSON, or an empty string if there is none. */
     static String clientContext(final Request request) {
         final String encoded = request.headers().get(CLIENT_CONTEXT, "");
         if (encoded.isEmpty()) {
@@ -84,7 +82,7 @@ final class InvokeInput {
                 return UTF_8.newDecoder().decode(ByteBuffer.wrap(withoutMark(json))).toString();
             }
         } catch (final IOException | IllegalArgumentException ignored) {
-            // One line says what would be right.
+            // The exception below describes the valid format.
         }
         throw LambdaError.invalidContent(
                 "Client context must be a JSON object in Base64, of at most "
@@ -92,7 +90,7 @@ final class InvokeInput {
                         + " bytes.");
     }
 
-    /** JSON, or nothing. */
+    /** Returns the payload, which must be valid JSON or empty. */
     static byte[] payload(final Request request) {
         final byte[] payload = withoutMark(request.body());
         try {
@@ -102,7 +100,9 @@ final class InvokeInput {
         }
     }
 
-    /** Files of Windows begin with a byte order mark, or are in UTF-16. Runtimes read neither. */
+    /**
+     * Removes a byte order mark and converts UTF-16: Windows writes both, runtimes read neither.
+     */
     private static byte[] withoutMark(final byte[] text) {
         final int first = text.length < 3 ? 0 : (text[0] & 0xFF) << 8 | text[1] & 0xFF;
         if (first == 0xFFFE || first == 0xFEFF) {
@@ -113,7 +113,7 @@ final class InvokeInput {
                 : text;
     }
 
-    /** Reads over one value, keeping nothing. @return its first token; null: there is none. */
+    /** Validates one JSON value and returns its first token, or null if the input is blank. */
     static JsonToken skim(final byte[] json) throws IOException {
         try (JsonParser parser = Json.parser(json)) {
             final JsonToken first = parser.nextToken();

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Invoke and InvokeWithResponseStream. */
+/** The routes for Lambda's Invoke and InvokeWithResponseStream operations. */
 public final class InvokeRoutes {
     private static final AsciiString EXECUTED_VERSION =
             AsciiString.cached("X-Amz-Executed-Version");
@@ -33,9 +33,7 @@ public final class InvokeRoutes {
     private final InvokeOptions options;
     private final Predicate<FunctionName> exists;
 
-    /**
-     * @param exists asks the cell, for a DryRun; may block.
-     */
+    /** {@code exists} asks the cluster whether a function exists, for DryRun; it may block. */
     public InvokeRoutes(
             final Invoker invoker,
             final Streams streams,

@@ -6,18 +6,18 @@ import io.berth.client.ResultStream;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The one way by which a front end has functions run. No method blocks. Nobody cancels a future: a
- * call goes on when its connection closes. One that fails with a {@code LambdaError} gives the
- * answer.
+ * The interface through which a front end runs all functions. No method blocks. Futures are never
+ * cancelled, so a call continues when its connection closes. If a future fails with a {@code
+ * LambdaError}, that error becomes the response.
  */
 public interface Invoker {
-    /** For a result that comes whole. */
+    /** Invokes a function and buffers its whole result. */
     CompletableFuture<InvocationResult> invoke(Invocation invocation);
 
-    /** For a result that is read as it comes. */
+    /** Invokes a function and streams its result. */
     CompletableFuture<ResultStream> stream(Invocation invocation);
 
-    /** Makes each invocation a call of its own. */
+    /** Returns an invoker that sends every invocation through the client as a separate call. */
     static Invoker of(final BerthClient client) {
         return new Invoker() {
             @Override

@@ -10,14 +10,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * A client that connects for its first call and is closed when it is no longer used, because the
- * sessions of a cluster are few. Safe from any thread.
+ * A client that connects on its first call and disconnects when idle, because a cluster has a
+ * limited number of sessions. Thread-safe.
  */
 public final class OnDemandClient implements Invoker, AutoCloseable {
-    /** The client is closed after this many calls of {@link #closeIfIdle} without a use. */
+    /** The number of consecutive idle {@link #closeIfIdle} calls after which the client closes. */
     static final int IDLE_CHECKS = 60;
 
-    /** To connect takes too long for a thread that serves connections. */
+    /** Connects on a new thread, because connecting is too slow for an event loop. */
     private static final Executor OWN_THREAD =
             task -> new DefaultThreadFactory("berth-front-connect", true).newThread(task).start();
 
@@ -69,7 +69,9 @@ public final class OnDemandClient implements Invoker, AutoCloseable {
         openCalls--;
     }
 
-    /** Call it every second. It may block. */
+    /**
+     * Closes the client once it has been idle long enough. Call this every second; it may block.
+     */
     public void closeIfIdle() {
         close(detachIfIdle());
     }
@@ -84,7 +86,7 @@ public final class OnDemandClient implements Invoker, AutoCloseable {
         return detached;
     }
 
-    /** Ends every open call. */
+    /** Closes the client, which terminates all open calls. */
     @Override
     public void close() {
         synchronized (this) {
@@ -93,7 +95,7 @@ public final class OnDemandClient implements Invoker, AutoCloseable {
         close(detach());
     }
 
-    /** The caller must not hold the lock, which the client's thread needs to end its calls. */
+    /** The caller must not hold this object's lock: the client's thread needs it to end calls. */
     private static void close(final CompletableFuture<BerthClient> detached) {
         final BerthClient connected =
                 detached == null ? null : detached.exceptionally(failure -> null).join();

@@ -5,13 +5,11 @@ import io.berth.client.protocol.EndReason;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
 
-/**
- * What the end of a call means in Lambda's words. Only what has certainly not run gets 429 or 5xx.
- */
+/** Maps call outcomes to Lambda's errors. Only calls that certainly did not run get 429 or 5xx. */
 public final class Outcomes {
     private Outcomes() {}
 
-    /** The refusal; null where the function has answered or failed by itself. */
+    /** Returns the API error for a result, or null if the function itself returned or failed. */
     public static LambdaError refusal(final FunctionName function, final InvocationResult result) {
         if (result.reason() == EndReason.RESULT_LOST) {
             return LambdaError.resultLost(result.message());
@@ -76,8 +74,8 @@ public final class Outcomes {
     private static LambdaError throttled(final String reason, final InvocationResult result) {
         final String hint =
                 switch (why(result)) {
-                    // A call that waited in the client for a booking had no request that could
-                    // learn a cause.
+                    // A call that waited in the client for a booking never asked the leader, so the
+                    // cause is unknown.
                     case DEADLINE ->
                             ": no sandbox became free in time; 'berth explain FUNCTION' shows what the"
                                     + " function's calls wait for";

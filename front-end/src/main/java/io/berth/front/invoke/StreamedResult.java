@@ -8,8 +8,8 @@ import io.berth.front.http.LambdaError;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The bytes of a result as the function writes them. They end however the call does: {@link
- * #result} says whether they are whole. Safe from any thread.
+ * The bytes of a result, streamed as the function writes them. The stream also ends normally if the
+ * call fails; {@link #result} shows whether it is complete. Thread-safe.
  */
 public final class StreamedResult implements Chunks {
     private final ResultStream stream;
@@ -37,17 +37,17 @@ public final class StreamedResult implements Chunks {
                 });
     }
 
-    /** Complete once {@link #next} has given null. */
+    /** Returns the call's result, which is complete once {@link #next} has yielded null. */
     public InvocationFuture result() {
         return stream.result();
     }
 
-    /** The published version that runs; 0: none. */
+    /** Returns the published version that runs, or 0 for $LATEST. */
     public int version() {
         return stream.version();
     }
 
-    /** As the function has named it; empty: it has not. */
+    /** Returns the content type that the function set, or an empty string. */
     public String contentType() {
         return stream.contentType();
     }
@@ -62,7 +62,7 @@ public final class StreamedResult implements Chunks {
         return chunk;
     }
 
-    /** The function runs to its end, as with Lambda; what it writes is dropped. */
+    /** Discards further output. As in Lambda, the function keeps running until it finishes. */
     @Override
     public void abandon() {
         isAbandoned = true;

@@ -6,9 +6,9 @@ import io.berth.front.http.Shares;
 import io.berth.wire.PayloadLimits;
 import java.util.concurrent.CompletableFuture;
 
-/** Opens streamed calls, no more at a time than there is memory for. Safe from any thread. */
+/** Opens streamed calls, and limits their number to the available memory. Thread-safe. */
 public final class Streams {
-    /** What the client keeps of a stream, and the part that is on its way to the peer. */
+    /** The memory per stream: the client's buffer plus the data being sent to the HTTP caller. */
     private static final int BYTES_EACH = 4 * PayloadLimits.WINDOW;
 
     private final Invoker invoker;
@@ -20,8 +20,8 @@ public final class Streams {
     }
 
     /**
-     * @return completes with the first byte or the end, so that a refusal, by which it fails, can
-     *     still have its status. What it gives must be read to its end or abandoned.
+     * Starts a streamed call. The future waits for the first byte or the outcome, so a rejection
+     * can still set the HTTP status. The caller must read the result to its end or abandon it.
      */
     public CompletableFuture<StreamedResult> open(final Invocation call) {
         final int units = 1 + call.payload().length / BYTES_EACH;
@@ -42,7 +42,9 @@ public final class Streams {
                 .thenCompose(result -> result.begin(call.function()));
     }
 
-    /** The stream of an earlier attempt is here all at once, and is copied to be sent. */
+    /**
+     * Reserves extra memory for a stream replayed on a retry, which is fully buffered and copied.
+     */
     private static StreamedResult withRoom(
             final ResultStream stream, final Shares.Share room, final int units) {
         final int more = stream.result().isDone() ? 2 * stream.available() / BYTES_EACH : 0;

@@ -12,14 +12,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * The memory of the largest worker, which is read from the leader on demand. Safe from any thread.
- */
+/** Caches the memory size of the largest worker, read from the leader on demand. Thread-safe. */
 public final class WorkerSizes {
     private static final int UNKNOWN = Integer.MAX_VALUE;
     private static final int TIMEOUT_MS = 3_000;
 
-    /** A size that refuses a function must be fresh. One that changes nothing may be older. */
+    /** The cache lifetime of a size that rejects a function; shorter than for a size that fits. */
     private static final long TOO_SMALL_VALID_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long LARGE_ENOUGH_VALID_NS = TimeUnit.SECONDS.toNanos(10);
@@ -51,8 +49,8 @@ public final class WorkerSizes {
     }
 
     /**
-     * Completes with 0 if there is no worker, and with the largest integer if the size can't be
-     * learned. It never fails.
+     * Returns the largest worker's memory: 0 if there is no worker, or {@link Integer#MAX_VALUE} if
+     * the size can't be determined. The future never fails.
      */
     synchronized CompletableFuture<Integer> largestMb(final String tenant, final long neededMb) {
         if (largestMb == null
@@ -71,7 +69,7 @@ public final class WorkerSizes {
         try {
             final JsonNode overview = Json.MAPPER.readTree(overviews.read(tenant)).path("tenant");
             final JsonNode workers = overview.path("workers");
-            // The overview of a large cluster leaves workers out.
+            // The overview of a large cluster omits some workers.
             return workers.size() != overview.path("workerCount").asInt(-1)
                     ? UNKNOWN
                     : workers.valueStream()

@@ -1,2 +1,2 @@
-/** Invoke and InvokeWithResponseStream. */
+/** Lambda's Invoke and InvokeWithResponseStream operations. */
 package io.berth.front.invoke;

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The address of a function URL. It names its function, so that no front end needs an index.
+ * The address of a function URL. It contains the function's name, so front ends need no index.
  *
- * @param id 32 random hex digits: who knows only the function can't guess its URL.
+ * @param id 32 random hex digits, so that the URL can't be guessed from the function's name.
  */
 public record FunctionUrl(FunctionName function, String id) {
     static final String PATTERN = "/url/{tenant}/{name}/{id}/*";
@@ -34,7 +34,7 @@ public record FunctionUrl(FunctionName function, String id) {
                 form.group(3));
     }
 
-    /** Without a slash at its end. */
+    /** Returns the URL's path, without a trailing slash. */
     public String path() {
         return "/url/"
                 + URLEncoder.encode(function.tenant(), UTF_8).replace("+", "%20")
@@ -44,7 +44,7 @@ public record FunctionUrl(FunctionName function, String id) {
                 + id;
     }
 
-    /** It does not tell whether there is such a function. */
+    /** Returns a 403 that does not reveal whether the function exists. */
     static LambdaError forbidden() {
         return LambdaError.denied(
                 "Forbidden: there is no such function URL, or it is not for this access key.");

@@ -2,14 +2,14 @@ package io.berth.front.url;
 
 import java.util.concurrent.TimeUnit;
 
-/** Limits the rate of look-ups that find no function URL: each is an entry in the cluster's log. */
+/** Rate-limits lookups that find no function URL, because each one adds a Raft log entry. */
 final class MissBudget {
     static final int BURST = 50;
     static final int PER_SECOND = 5;
 
     private static final long COST_NS = TimeUnit.SECONDS.toNanos(1) / PER_SECOND;
 
-    /** When the budget will be whole again. */
+    /** The time at which the budget will be fully replenished. */
     private long wholeAtNs;
 
     MissBudget(final long nowNs) {

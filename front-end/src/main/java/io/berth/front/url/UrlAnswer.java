@@ -22,11 +22,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** What a function returns, as the answer to its URL. What HTTP can't say becomes a 502. */
+/** Converts a function's result to its URL's response. Invalid HTTP becomes a 502. */
 public final class UrlAnswer {
-    /**
-     * A stream of this type begins with status, headers and cookies in JSON, and eight zero bytes.
-     */
+    /** The content type of streams that start with JSON (status, headers, cookies) and 8 NULs. */
     public static final String WITH_PRELUDE = "application/vnd.awslambda.http-integration-response";
 
     private static final String BYTES = "application/octet-stream";
@@ -35,7 +33,7 @@ public final class UrlAnswer {
     private static final int LONGEST_PRELUDE = 16 << 10;
     private static final int MAX_HEADER_BYTES = 64 << 10;
 
-    /** A tree takes many times the bytes of its text. What has more parts is passed on as it is. */
+    /** Limits a JSON tree's memory. A result with more tokens is passed through unparsed. */
     private static final StreamReadConstraints LIMITS =
             StreamReadConstraints.builder().maxTokenCount(100_000).build();
 
@@ -48,7 +46,7 @@ public final class UrlAnswer {
 
     private UrlAnswer() {}
 
-    /** Of a result that has come whole. */
+    /** Builds the response from a buffered result. */
     public static Response whole(final String contentType, final byte[] result) {
         try {
             if (contentType.equals(WITH_PRELUDE)) {
@@ -82,7 +80,7 @@ public final class UrlAnswer {
         }
     }
 
-    /** Of a result that comes in parts; it completes with the prelude, or the first part. */
+    /** Builds a streamed response. The future completes once the prelude or first chunk arrives. */
     public static CompletableFuture<Response> streamed(
             final String contentType, final Chunks parts) {
         final Beginning beginning = new Beginning(contentType, parts);
@@ -94,12 +92,12 @@ public final class UrlAnswer {
                 });
     }
 
-    /** As Lambda's, it tells strangers nothing of the error. */
+    /** Returns a 502 that, like Lambda's, reveals nothing about the error. */
     static Response failed() {
         return Response.of(502, Response.JSON, "Internal Server Error".getBytes(UTF_8));
     }
 
-    /** Collects a stream until the head of its answer is known, then is the body. */
+    /** Buffers a stream until the status and headers are known, then serves it as the body. */
     private static final class Beginning implements Chunks {
         private final CompletableFuture<Response> answer = new CompletableFuture<>();
         private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
@@ -112,7 +110,9 @@ public final class UrlAnswer {
             this.parts = parts;
         }
 
-        /** A loop, as thousands of tiny parts may be there already. */
+        /**
+         * Reads in a loop, not recursively, because thousands of tiny chunks may already be ready.
+         */
         void read() {
             while (!answer.isDone()) {
                 final CompletableFuture<Void> taken =
@@ -169,7 +169,7 @@ public final class UrlAnswer {
         }
     }
 
-    /** Where its zeroes begin; -1: nowhere. */
+    /** Returns the index of the zero bytes that end the prelude, or -1 if there are none. */
     private static int endOfPrelude(final byte[] bytes) {
         int zeroes = 0;
         for (int i = 0; i < Math.min(bytes.length, LONGEST_PRELUDE); i++) {
@@ -218,7 +218,7 @@ public final class UrlAnswer {
         return response;
     }
 
-    /** A char of a header is sent as one byte, so these are the bytes of UTF-8. */
+    /** Returns header values with one char per UTF-8 byte, since each char is sent as one byte. */
     private static List<String> valuesOf(final JsonNode value) {
         return (value.isArray() ? value.valueStream() : Stream.of(value))
                 .filter(one -> !one.isNull() && !one.isMissingNode())

@@ -20,12 +20,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * The settings of the URLs in use, at most a second old. Those of a busy URL are read ahead, so its
- * calls do not wait. Safe from any thread.
+ * Caches the settings of function URLs for at most one second. Entries in frequent use are
+ * refreshed early, so their calls do not wait. Thread-safe.
  *
- * <p>Anybody can ask for URLs that do not exist. So results are kept by function, even if it has no
- * URL, and look-ups of functions that are not known to have one have their own threads and a {@link
- * MissBudget}. Each known tenant has a budget, and all other names share one.
+ * <p>Anybody can request URLs that do not exist. Therefore misses are cached too, by function, and
+ * lookups of functions not known to have a URL get separate threads and a {@link MissBudget}. Each
+ * known tenant has a budget, and all other names share one.
  */
 public final class UrlDirectory {
     private static final long VALID_NS = TimeUnit.SECONDS.toNanos(1);
@@ -43,17 +43,13 @@ public final class UrlDirectory {
     private final Map<String, MissBudget> budgets = new HashMap<>();
     private long inUseUntilNs;
 
-    /** The URL of a function or alias. */
+    /** The ID and settings of a function's or alias's URL. */
     public record Entry(String id, UrlSettings settings) {}
 
-    /**
-     * @param entry null if the function has no URL.
-     */
+    /** A cached lookup result; {@code entry} is null if the function has no URL. */
     private record Result(Entry entry, long askedNs) {}
 
-    /**
-     * @param cluster blocks; returns null if the function has no URL.
-     */
+    /** {@code cluster} is a blocking lookup that returns null if the function has no URL. */
     public UrlDirectory(final Function<FunctionName, Entry> cluster) {
         this(
                 cluster,
@@ -74,17 +70,17 @@ public final class UrlDirectory {
         inUseUntilNs = clock.getAsLong();
     }
 
-    /** Names tenants that exist. Others become known when a URL of theirs is found. */
+    /** Registers existing tenants. Any other tenant is registered when one of its URLs is found. */
     public synchronized void addTenants(final Set<String> names) {
         tenants.addAll(names);
     }
 
-    /** Returns whether a URL that exists was read in the last minutes. */
+    /** Returns whether a lookup has found a URL in the last five minutes. */
     public synchronized boolean isInUse() {
         return clock.getAsLong() - inUseUntilNs < 0;
     }
 
-    /** Completes with null if there is no such URL. */
+    /** Returns the URL's settings. The future completes with null if there is no such URL. */
     CompletableFuture<UrlSettings> find(final FunctionUrl url) {
         return find(url.function())
                 .thenApply(entry -> entry != null && hasId(entry, url) ? entry.settings : null);
@@ -118,7 +114,7 @@ public final class UrlDirectory {
     }
 
     /**
-     * @param budget null if the function is known to have had a URL.
+     * Looks up and caches a URL. {@code budget} is null if the function is known to have had one.
      */
     private void read(
             final FunctionName function,
@@ -158,9 +154,7 @@ public final class UrlDirectory {
         budget.spend(clock.getAsLong());
     }
 
-    /**
-     * @param result null if the look-up has failed.
-     */
+    /** Caches a lookup's result, unless {@code result} is null because the lookup failed. */
     private synchronized void keep(
             final FunctionName function,
             final CompletableFuture<Entry> answer,
@@ -181,14 +175,14 @@ public final class UrlDirectory {
         }
     }
 
-    /** This front end has changed the function: what was read before does not count. */
+    /** Invalidates the cached lookups of a function that this front end has changed. */
     public synchronized void forget(final FunctionName function) {
         final Predicate<FunctionName> isSame =
                 other ->
                         other.tenant().equals(function.tenant())
                                 && other.name().equals(function.name());
         final long expiredNs = clock.getAsLong() - VALID_NS;
-        // The function stays known, so that its next look-up needs no budget.
+        // Expire the entries but keep them, so that the next lookup needs no miss budget.
         found.replaceAll(
                 (name, result) -> isSame.test(name) ? new Result(result.entry, expiredNs) : result);
         missing.keySet().removeIf(isSame);

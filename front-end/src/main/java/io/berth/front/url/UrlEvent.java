@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A request as an event of the payload format 2.0. */
+/** Converts an HTTP request to a Lambda event in payload format 2.0. */
 final class UrlEvent {
     private static final String DEFAULT = "$default";
     private static final Pattern TEXT =
@@ -28,9 +28,7 @@ final class UrlEvent {
 
     private UrlEvent() {}
 
-    /**
-     * @param signer null: the URL is public.
-     */
+    /** Returns the event as JSON. {@code signer} is null if the URL is public. */
     static byte[] of(final Request request, final FunctionUrl url, final Caller signer) {
         final ObjectNode event =
                 Json.object()
@@ -63,7 +61,7 @@ final class UrlEvent {
         return Json.bytes(event.put("isBase64Encoded", text == null));
     }
 
-    /** Null: the body is no text, or would not survive as one. */
+    /** Returns the body as text, or null if its content type is binary or it is not valid UTF-8. */
     private static String textOf(final Request request) {
         try {
             return TEXT.matcher(request.headers().get("Content-Type", "")).matches()

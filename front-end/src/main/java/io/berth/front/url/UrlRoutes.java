@@ -22,11 +22,13 @@ import java.util.function.Supplier;
 
 /** Serves function URLs. */
 public final class UrlRoutes {
-    /** A function's page shares the origin of the control plane, and must not act in its name. */
+    /** The CSP that stops a function's web page from using the control plane on the same origin. */
     private static final String SANDBOX =
             "sandbox allow-scripts allow-forms allow-popups allow-modals allow-downloads";
 
-    /** To parse more would hold up the thread of the cell's client. */
+    /**
+     * Larger results are parsed in a thread pool, so as not to stall the cluster client's thread.
+     */
     private static final int LARGE_RESULT = 16 << 10;
 
     private final UrlDirectory directory;
@@ -54,7 +56,9 @@ public final class UrlRoutes {
                 .maxBody(PayloadLimits.WHOLE);
     }
 
-    /** A request for a URL that needs a key counts as its tenant's only if it names such a key. */
+    /**
+     * Charges a request to the URL's tenant only if the URL is public or it names a tenant's key.
+     */
     private CompletableFuture<String> tenantOf(final Request head) {
         final FunctionUrl url = FunctionUrl.of(head);
         final String tenant = url.function().tenant();
@@ -118,7 +122,7 @@ public final class UrlRoutes {
                     "The request has more than " + PayloadLimits.WHOLE + " bytes as an event.");
         }
         request.countCopy(event.length);
-        // No SDK's identity: by it a stranger could ask for the result of another call.
+        // Omit the SDK invocation ID, with which a stranger could fetch another call's result.
         final Invocation call =
                 new Invocation(
                         url.function(),
@@ -157,7 +161,7 @@ public final class UrlRoutes {
         }
     }
 
-    /** Fails at its end unless the function has returned, so that no peer takes a part for all. */
+    /** Fails the stream at its end if the call failed, so a truncated body never looks complete. */
     private record Whole(StreamedResult stream) implements Chunks {
         @Override
         public CompletableFuture<byte[]> next() {

@@ -7,10 +7,10 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.util.stream.Collectors;
 
 /**
- * How a function URL answers.
+ * The settings of a function URL.
  *
- * @param isPublic it needs no access key.
- * @param cors as Lambda's API has it; empty: the function itself answers browsers.
+ * @param isPublic whether the URL can be called without an access key.
+ * @param cors the CORS settings in Lambda's format, or empty if the function handles CORS itself.
  */
 public record UrlSettings(boolean isPublic, boolean isStreamed, JsonNode cors) {
     private static final String PREFIX = "Access-Control-";
@@ -22,7 +22,7 @@ public record UrlSettings(boolean isPublic, boolean isStreamed, JsonNode cors) {
                 && request.header(METHOD) != null;
     }
 
-    /** Adds the headers for the request's origin, if that is allowed. */
+    /** Adds the CORS headers if the request's origin is allowed. */
     Response withCors(final Request request, final Response response) {
         if (cors.isEmpty()) {
             return response;
@@ -34,7 +34,7 @@ public record UrlSettings(boolean isPublic, boolean isStreamed, JsonNode cors) {
                 || isPreflight(request) && !allows("AllowMethods", request.header(METHOD))) {
             return response;
         }
-        // With credentials, browsers take no star.
+        // Browsers reject the wildcard origin "*" on requests with credentials.
         final boolean credentials = cors.path("AllowCredentials").asBoolean();
         set(headers, "Allow-Origin", allows("AllowOrigins", "*") && !credentials ? "*" : origin);
         set(headers, "Allow-Credentials", credentials ? "true" : "");

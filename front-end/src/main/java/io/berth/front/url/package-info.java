@@ -1,2 +1,2 @@
-/** Function URLs: a request becomes an event of the format 2.0, and the result an answer. */
+/** Function URLs: convert HTTP requests to events (format 2.0), and results to responses. */
 package io.berth.front.url;
