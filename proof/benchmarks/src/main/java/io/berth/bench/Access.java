@@ -1,13 +1,13 @@
 package io.berth.bench;
 
-/** How calls are spread over the functions. */
+/** How a benchmark distributes calls over functions. */
 public enum Access {
-    /** All alike. */
+    /** All functions are equally likely. */
     UNIFORM,
 
-    /** By Zipf's law with exponent 1.0: few functions get most of the calls. */
+    /** A Zipf distribution with exponent 1.0: a few functions get most of the calls. */
     ZIPF,
 
-    /** One function alone, so that all that is needed is in the caches. */
+    /** Only one function is called, so its data stays in the CPU caches. */
     SINGLE
 }

@@ -3,10 +3,7 @@ package io.berth.bench;
 import io.berth.wire.SplitMix;
 import java.util.Arrays;
 
-/**
- * Which functions are called, one after the other: drawn beforehand from a seed, so that drawing
- * costs the measured loop nothing.
- */
+/** The sequence of functions to call, precomputed from a seed so the measured loop stays cheap. */
 final class AccessSequence {
     private static final int LENGTH = 1 << 20;
     private static final long SEED = 0xB3A7_0004L;
@@ -40,7 +37,7 @@ final class AccessSequence {
         }
     }
 
-    /** Rank r (from 1) is called with a probability of 1 / r, divided by the sum of all. */
+    /** Returns the cumulative distribution in which rank r (from 1) has the weight 1 / r. */
     private static double[] zipf(final int count) {
         final double[] cumulated = new double[count];
         double sum = 0;
@@ -59,7 +56,7 @@ final class AccessSequence {
         return Math.min(at >= 0 ? at : -at - 1, cumulated.length - 1);
     }
 
-    /** Popular functions are not neighbours in the tables. */
+    /** Shuffles the ranks, so that popular functions are not adjacent in memory. */
     private static int[] shuffled(final int count) {
         final int[] order = new int[count];
         for (int i = 0; i < count; i++) {

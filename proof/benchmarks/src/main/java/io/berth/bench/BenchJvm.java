@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The JVM in which a fleet is measured: a fresh one each, with the collector of a node. */
+/** Options for the fresh JVM in which each fleet is measured, with a node's garbage collector. */
 public final class BenchJvm {
     private static final String HEAP = "2g";
     private static final List<String> STORM_HEAP =
@@ -13,14 +13,12 @@ public final class BenchJvm {
 
     private BenchJvm() {}
 
-    /** Its options. */
     public static List<String> options(final boolean hugePages) {
         return options(List.of("-Xms" + HEAP, "-Xmx" + HEAP), hugePages);
     }
 
     /**
-     * For storms: with room for several fleets, so that no collection comes in between, and memory
-     * that the system has given before.
+     * Returns the options for storms: a pre-touched heap, large enough to avoid GC during a run.
      */
     public static List<String> stormOptions(final boolean hugePages) {
         return options(STORM_HEAP, hugePages);
@@ -37,14 +35,14 @@ public final class BenchJvm {
         return options;
     }
 
-    /** What runs a class in a JVM like the caller's: same Java, same class path. */
+    /** Returns the command that runs a class with this JVM's Java binary and class path. */
     public static List<String> command(
             final List<String> options, final String mainClass, final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
         command.add("-cp");
-        // Under Surefire the class path of the JVM is a jar of its own.
+        // Under Surefire, java.class.path holds only Surefire's own jar.
         command.add(
                 System.getProperty(
                         "surefire.test.class.path", System.getProperty("java.class.path")));

@@ -4,16 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one benchmark found at one size: medians over the iterations.
+ * One benchmark's result at one fleet size, as medians over the iterations.
  *
- * @param name of the benchmark.
- * @param sandboxes size of the fleet.
- * @param access how calls are spread over functions: {@code uniform} or {@code zipf}.
- * @param nsPerOp time of an operation.
- * @param leastNsPerOp of the quickest iteration.
- * @param cpuNsPerOp processor time of an operation, which other processes don't add to; NaN where
- *     each iteration is one operation, too short for that clock.
- * @param bytesPerOp allocated by an operation.
+ * @param sandboxes the size of the fleet.
+ * @param access the distribution of calls over functions, such as {@code uniform} or {@code zipf}.
+ * @param leastNsPerOp the time per operation in the fastest iteration.
+ * @param cpuNsPerOp the CPU time per operation, which other processes do not inflate; NaN if an
+ *     iteration is a single operation, too short for the CPU clock.
+ * @param bytesPerOp the bytes allocated per operation.
  */
 public record BenchResult(
         String name,
@@ -26,7 +24,7 @@ public record BenchResult(
     private static final double TENTH = 10.0;
     private static final double HUNDREDTH = 100.0;
 
-    /** The result under its names in JSON. */
+    /** Returns the fields for the JSON report. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("name", name);

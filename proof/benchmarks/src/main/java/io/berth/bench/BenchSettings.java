@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What is measured and for how long.
+ * Selects the state machine benchmarks and their duration.
  *
- * @param sizes sandboxes of the fleets, {@link FleetPlan#MIN_SANDBOXES} to {@link
+ * @param sizes the fleet sizes in sandboxes, {@link FleetPlan#MIN_SANDBOXES} to {@link
  *     FleetPlan#MAX_SANDBOXES}.
- * @param benchmarks names of {@link HeartBenchmark}s, {@link #STORMS} and {@link #STATE_SIZE}; all
- *     where nothing else is asked for.
- * @param warmUpIterations not counted, 0 to 100.
- * @param iterations of which the median is told, 1 to 100.
- * @param iterationMs 1 to 60,000.
- * @param repetitions of each storm, 1 to 100.
- * @param hugePages whether the heap is in large pages, as that of a node.
+ * @param benchmarks names of {@link HeartBenchmark}s, {@link #STORMS} or {@link #STATE_SIZE}.
+ * @param warmUpIterations the number of unmeasured iterations, 0 to 100.
+ * @param iterations the number of iterations whose median is reported, 1 to 100.
+ * @param iterationMs the duration of an iteration, 1 to 60,000.
+ * @param repetitions how often each storm runs, 1 to 100.
+ * @param hugePages whether the heap uses huge pages, like a node's.
  */
 public record BenchSettings(
         List<Integer> sizes,
@@ -26,16 +25,15 @@ public record BenchSettings(
         int iterationMs,
         int repetitions,
         boolean hugePages) {
-    /** Every entry of what hits much of a fleet at once, over the largest fleet. */
+    /** The benchmark that times each log entry during mass events in the largest fleet. */
     public static final String STORMS = "storms";
 
-    /** Bytes that the largest fleet takes. */
+    /** The benchmark that measures the memory used by the largest fleet's state. */
     public static final String STATE_SIZE = "state-size";
 
     private static final int MAX_ITERATIONS = 100;
     private static final int MAX_ITERATION_MS = 60_000;
 
-    /** Checks the ranges. */
     public BenchSettings {
         if (sizes.isEmpty()) {
             throw new IllegalArgumentException("at least one size is needed");
@@ -59,7 +57,7 @@ public record BenchSettings(
         benchmarks = List.copyOf(new LinkedHashSet<>(benchmarks));
     }
 
-    /** Reads a list of sizes like {@code 1000,10k,1m}. */
+    /** Parses a list of sizes such as {@code 1000,10k,1m}. */
     public static List<Integer> sizes(final String text) {
         final List<Integer> sizes = new ArrayList<>();
         for (final String item : text.split(",", -1)) {
@@ -68,7 +66,7 @@ public record BenchSettings(
         return sizes;
     }
 
-    /** Reads a list of names; all of them for null. */
+    /** Parses a comma-separated list of benchmark names; null selects all. */
     public static List<String> benchmarks(final String text) {
         if (text == null) {
             return names();
@@ -80,7 +78,7 @@ public record BenchSettings(
         return List.copyOf(names);
     }
 
-    /** All names of what can be measured. */
+    /** Returns the names of all benchmarks. */
     public static List<String> names() {
         final List<String> names = new ArrayList<>(HeartBenchmark.names());
         names.add(STORMS);
@@ -95,7 +93,6 @@ public record BenchSettings(
         }
     }
 
-    /** The largest of the sizes. */
     public int largest() {
         return sizes.stream().mapToInt(Integer::intValue).max().orElseThrow();
     }

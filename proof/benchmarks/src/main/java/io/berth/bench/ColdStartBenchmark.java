@@ -7,8 +7,8 @@ import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * The whole life of a sandbox: an Invoke that finds none and waits, StartSandbox, Started, the
- * placement, Completed, the end of a keep-alive of a millisecond, StopSandbox, Stopped.
+ * Measures a sandbox's whole life cycle: an Invoke that must wait, StartSandbox, Started, the
+ * placement, Completed, the expiry of a 1 ms keep-alive, StopSandbox and Stopped.
  */
 public class ColdStartBenchmark extends FleetBenchmark {
     private static final int MAX_FUNCTIONS = 1_000;
@@ -37,7 +37,7 @@ public class ColdStartBenchmark extends FleetBenchmark {
         }
     }
 
-    /** The fleet is what it was. */
+    /** Checks that the fleet has returned to its initial state. */
     @TearDown(Level.Trial)
     public void check() {
         Storm.pass(fleet, 2 * Fleet.MS);
@@ -45,7 +45,7 @@ public class ColdStartBenchmark extends FleetBenchmark {
         fleet.checkIdle(sandboxes);
     }
 
-    /** One life; its end comes while others begin. */
+    /** Runs one cold start, and stops earlier sandboxes whose keep-alive has expired. */
     @Benchmark
     public long coldStart() {
         final Fleet cell = fleet;

@@ -2,7 +2,7 @@ package io.berth.bench;
 
 import java.util.Arrays;
 
-/** What the heart has said to peers and nobody has answered yet, first in first out. */
+/** A FIFO queue of the state machine's commands that simulated workers have yet to respond to. */
 final class CommandRing {
     private static final int FIRST_LENGTH = 1 << 12;
 
@@ -58,7 +58,7 @@ final class CommandRing {
         size = 0;
     }
 
-    /** Calls the consumer for every sandbox and token, the oldest first. */
+    /** Passes each queued sandbox ID and token to the consumer, oldest first. */
     void forEach(final LongLongConsumer consumer) {
         for (int i = 0; i < size; i++) {
             final int at = head + i & workers.length - 1;
@@ -66,7 +66,6 @@ final class CommandRing {
         }
     }
 
-    /** Takes a sandbox and a token. */
     interface LongLongConsumer {
         void accept(long sandboxId, long token);
     }

@@ -12,10 +12,7 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
-/**
- * Processor time of an operation, beside the time that passes: where others want the processor too,
- * only the former says what the operation costs.
- */
+/** A JMH profiler for CPU time per operation, which other processes do not inflate. */
 public final class CpuTimeProfiler implements InternalProfiler {
     static final String LABEL = "cpu.norm";
 

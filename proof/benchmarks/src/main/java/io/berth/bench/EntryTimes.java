@@ -6,16 +6,15 @@ import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /**
- * How long each entry of a storm took. A storm is repeated on equal copies of a fleet, so that its
- * n-th entry is the same work each time: the least time of the repetitions is what the entry costs,
- * what exceeds it is the machine's doing. Of an entry that takes long only the processor time of
- * this thread counts, which leaves out when others had the processor.
+ * Records the time to apply each log entry of a {@link Storm}. Repetitions run on identical fleets,
+ * so the minimum for each entry is its true cost and the rest is noise. For slow entries only this
+ * thread's CPU time counts, which excludes preemption.
  */
 final class EntryTimes {
     private static final int FIRST_LENGTH = 1 << 16;
     private static final double PER_CENT = 100.0;
 
-    /** From here on an entry takes long: that the processor was taken away is then likely. */
+    /** The duration above which the thread was probably preempted, so CPU time is used instead. */
     private static final long LONG_NS = 20_000;
 
     private final LongSupplier clock;
@@ -34,19 +33,19 @@ final class EntryTimes {
                 ((ThreadMXBean) ManagementFactory.getThreadMXBean())::getCurrentThreadCpuTime);
     }
 
-    /** By two clocks in nanoseconds: of what passes, and of what this thread has used. */
+    /** Takes a wall clock and a thread CPU clock, both in nanoseconds. */
     EntryTimes(final LongSupplier clock, final LongSupplier processorClock) {
         this.clock = clock;
         this.processorClock = processorClock;
         Arrays.fill(leastNs, Long.MAX_VALUE);
     }
 
-    /** The storm begins once more. */
+    /** Starts the next repetition of the storm. */
     void restart() {
         entries = 0;
     }
 
-    /** Room for so many entries, so that none has to make it. */
+    /** Preallocates the arrays for {@code count} entries, so they do not grow during a run. */
     void reserve(final int count) {
         if (count > leastNs.length) {
             final int length = leastNs.length;
@@ -83,12 +82,12 @@ final class EntryTimes {
         return known;
     }
 
-    /** The longest entry of all repetitions as the clock showed it, with the machine's noise. */
+    /** Returns the longest wall-clock time of any entry in any repetition, including noise. */
     long worstNs() {
         return worstNs;
     }
 
-    /** Index of the entry whose least time is the longest. */
+    /** Returns the index of the entry with the highest minimum time. */
     int longest() {
         int longest = 0;
         for (int i = 1; i < known; i++) {
@@ -107,17 +106,17 @@ final class EntryTimes {
         return kinds[entry];
     }
 
-    /** How many entries take longer than so long. */
+    /** Returns the number of entries whose minimum time exceeds {@code ns}. */
     int longerThan(final long ns) {
         return (int) Arrays.stream(leastNs, 0, known).filter(least -> least > ns).count();
     }
 
-    /** All least times together: what the storm costs. */
+    /** Returns the storm's total cost: the sum of all entries' minimum times. */
     long totalNs() {
         return Arrays.stream(leastNs, 0, known).sum();
     }
 
-    /** The least time that so many per cent of the entries don't exceed. */
+    /** Returns a percentile (0 to 100) of the entries' minimum times. */
     long percentileNs(final double percentile) {
         if (known == 0) {
             return 0;

@@ -8,10 +8,7 @@ import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Setup;
 
-/**
- * The end of the keep-alive of an idle sandbox, StopSandbox, and Stopped, which frees its memory.
- * They end 1,000 at a time.
- */
+/** Measures keep-alive expiry, StopSandbox and Stopped per sandbox, for 1,000 at a time. */
 @BenchmarkMode(Mode.SingleShotTime)
 public class ExpiryBenchmark extends FleetBenchmark {
     private static final int SANDBOXES = 1_000;
@@ -38,7 +35,7 @@ public class ExpiryBenchmark extends FleetBenchmark {
         }
     }
 
-    /** Starts those that end. */
+    /** Starts the sandboxes that will expire. */
     @Setup(Level.Invocation)
     public void fill() {
         for (int i = 0; i < FUNCTIONS; i++) {
@@ -46,7 +43,6 @@ public class ExpiryBenchmark extends FleetBenchmark {
         }
     }
 
-    /** All of them. */
     @Benchmark
     @OperationsPerInvocation(SANDBOXES)
     public long expiry() {

@@ -20,15 +20,15 @@ import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.Arrays;
 
 /**
- * A heart with a fleet, and all peers of it: clients that use their request slots in turn, workers
- * that number their events, confirm commands and say now and then that they live, and the cluster
- * timer. Nothing is written into the state but by the heart's own commands.
+ * A state machine with simulated clients, workers and cluster timer. Clients use their request
+ * slots round-robin; workers number their events, acknowledge commands and send heartbeats. The
+ * state is changed only through the state machine's own commands.
  */
 final class Fleet {
     static final long ADMIN = 1;
     static final long MS = 1_000_000L;
 
-    /** Between two entries while a fleet is made or answers. */
+    /** The simulated time between two log entries during setup and worker responses. */
     static final long STEP_NS = 1_000;
 
     private static final long START_NS = 1_000_000 * MS;
@@ -38,12 +38,15 @@ final class Fleet {
     private static final long DEADLINE_NS = 60_000 * MS;
     private static final long PAYLOAD_LENGTH = 1_024;
 
-    /** Starts are quicker than runs, so that whoever finds no idle sandbox starts one. */
+    /**
+     * The reported start-up time. It is below the run time, so calls prefer a cold start to
+     * waiting.
+     */
     private static final long START_UP_NS = MS;
 
     private static final long RUN_NS = 200 * MS;
 
-    /** Of a run. It is little, so that workers keep a free core however many runs they have. */
+    /** The CPU time per run, small enough that workers always have a free core. */
     private static final long CPU_NS = 2 * MS;
 
     private static final int MILLICORES = 64_000;
@@ -52,14 +55,14 @@ final class Fleet {
     private static final int SLOTS = FleetPlan.CLIENTS * FleetPlan.SLOTS_PER_CLIENT;
     private static final int MAX_EVENTS_IN_ENTRY = 32;
 
-    /** A worker that has said nothing for so long says that it lives: a third of its lease. */
+    /** The silence after which a worker sends a heartbeat: a third of its lease. */
     private static final long PULSE_NS = 800 * MS;
 
     final FleetPlan plan;
     final FleetOutput out;
     final PlacementStateMachine heart;
 
-    /** Null: nobody asks how long an entry takes. */
+    /** The recorder of each entry's duration, or null if entries are not timed. */
     private EntryTimes times;
 
     private final Invoke invoke = new Invoke();
@@ -96,7 +99,7 @@ final class Fleet {
         pulseCheckStepNs = PULSE_NS / workers;
     }
 
-    /** A fleet like another, with the state that was written of it. */
+    /** Copies another fleet, loading the state machine from that fleet's snapshot. */
     Fleet(final Fleet other, final HeartImage image) {
         plan = other.plan;
         out = new FleetOutput(other.out);
@@ -118,14 +121,14 @@ final class Fleet {
         nowNs = other.nowNs;
     }
 
-    /** Takes the time of every entry from here on. */
+    /** Starts timing every log entry. */
     void time(final EntryTimes by) {
         times = by;
     }
 
     /**
-     * The heart, to be told one entry. Its time runs until {@link #took}, so what is costly to make
-     * is made before.
+     * Returns the state machine for applying one entry, and starts a timer that {@link #took}
+     * stops. Build expensive arguments before calling this.
      */
     PlacementCommands log() {
         if (times != null) {
@@ -134,28 +137,23 @@ final class Fleet {
         return heart;
     }
 
-    /** The entry is over. */
+    /** Stops the timer that {@link #log} started. */
     void took(final String kind) {
         if (times != null) {
             times.end(kind);
         }
     }
 
-    /** Index of the client or worker that a session was given to. */
+    /** Returns the index of the client or worker that owns the session. */
     static int peerOf(final long sessionId) {
         return (int) (sessionId & (1L << PEER_BITS) - 1);
     }
-
-    // ---- time
 
     long nowNs() {
         return nowNs;
     }
 
-    /**
-     * Lets time pass before the next entry: the cluster timer fires where it is due, and workers
-     * that were silent say that they live.
-     */
+    /** Advances simulated time, and fires the cluster timer and worker heartbeats that are due. */
     void advance(final long stepNs) {
         nowNs += stepNs;
         out.nowNs = nowNs;
@@ -173,7 +171,9 @@ final class Fleet {
         took("timerFired");
     }
 
-    /** Each worker comes round once in the time after which it would say something. */
+    /**
+     * Checks the workers round-robin, each once per heartbeat interval, and sends due heartbeats.
+     */
     private void checkPulses() {
         while (nowNs >= nextPulseCheckNs) {
             nextPulseCheckNs += pulseCheckStepNs;
@@ -185,7 +185,10 @@ final class Fleet {
         }
     }
 
-    /** Workers report their CPUs and measure every function, so that each decision weighs load. */
+    /**
+     * Reports CPU load for all workers and functions, so that every decision takes load into
+     * account.
+     */
     void reportLoad() {
         int function = 0;
         for (int turn = 0; turn < plan.workers() || function < functions; turn++) {
@@ -214,11 +217,7 @@ final class Fleet {
         took("workerPulse");
     }
 
-    // ---- functions and peers
-
-    /**
-     * @return index of the new function.
-     */
+    /** Creates a function and returns its index. */
     int addFunction(final PlacementCommands.FunctionSettings settings) {
         advance(STEP_NS);
         log().receive(nowNs, new CreateFunction(ADMIN, 1, settings));
@@ -252,7 +251,7 @@ final class Fleet {
         took("clientHello");
     }
 
-    /** A new incarnation of a worker registers. */
+    /** Registers a new incarnation of a worker. */
     void workerHello(final int worker, final int maxSandboxes, final String labels) {
         incarnations[worker]++;
         events[worker] = 0;
@@ -260,7 +259,7 @@ final class Fleet {
         workerHelloAgain(worker, maxSandboxes, labels);
     }
 
-    /** The worker registers on a new session, as it is. */
+    /** Registers the worker's current incarnation on a new session. */
     void workerHelloAgain(final int worker, final int maxSandboxes, final String labels) {
         advance(STEP_NS);
         workerSessions[worker] = WORKER_SESSIONS | ++sessions << PEER_BITS | worker;
@@ -291,7 +290,7 @@ final class Fleet {
         return "worker-" + worker;
     }
 
-    /** The session of a worker is gone; it says nothing any more. */
+    /** Closes the worker's session, after which the worker sends nothing. */
     void closeWorker(final int worker) {
         advance(STEP_NS);
         log().sessionClosed(nowNs, workerSessions[worker]);
@@ -299,16 +298,13 @@ final class Fleet {
         workerSessions[worker] = 0;
     }
 
-    /** The session of a client is gone. */
     void closeClient(final int client) {
         advance(STEP_NS);
         log().sessionClosed(nowNs, clientSessions[client]);
         took("sessionClosed");
     }
 
-    // ---- what peers say
-
-    /** The next client's next request slot asks for the function; it may wait. */
+    /** Invokes the function from the next client and request slot. The call may be queued. */
     void invoke(final int function) {
         invoke(function, DEADLINE_NS);
     }
@@ -329,12 +325,12 @@ final class Fleet {
         took("invoke");
     }
 
-    /** The worker of the oldest placement says that it has run. */
+    /** Reports the oldest outstanding placement as completed. */
     void completeNext() {
         answer(out.placements, WorkerEventKind.COMPLETED);
     }
 
-    /** The worker of the oldest start says that it is done. */
+    /** Reports the oldest starting sandbox as started. */
     void startNext() {
         answer(out.starts, WorkerEventKind.STARTED);
     }
@@ -354,7 +350,7 @@ final class Fleet {
         return kind == WorkerEventKind.STARTED ? START_UP_NS : RUN_NS;
     }
 
-    /** The worker of the oldest command says, in one message, what has come of its next ones. */
+    /** Responds in one message to the oldest command and those after it for the same worker. */
     void answerSome(final CommandRing ring, final WorkerEventKind kind) {
         final int worker = ring.worker();
         if (workerSessions[worker] == 0) {
@@ -393,15 +389,14 @@ final class Fleet {
         return workerSessions[worker];
     }
 
-    // ---- checks
-
-    /** Fails unless so many sandboxes are idle, nothing runs and every worker is there. */
+    /** Throws unless {@code count} sandboxes are idle, no call runs and all workers are active. */
     void checkIdle(final int count) {
         heart.receive(nowNs, new QueryStatus(ADMIN, 1));
         if (out.status.sandboxesIdle() != count
                 || out.status.inFlight() != 0
                 || out.status.workersActive() != registeredWorkers()) {
-            throw new IllegalStateException("not the fleet that was planned: " + out.status);
+            throw new IllegalStateException(
+                    "the fleet's state differs from its plan: " + out.status);
         }
     }
 
@@ -409,7 +404,7 @@ final class Fleet {
         return (int) Arrays.stream(workerSessions).filter(session -> session != 0).count();
     }
 
-    /** Ends an entry of the operator's, which the heart must have taken. */
+    /** Stops timing an admin command, and throws if the state machine rejected it. */
     void checkDone(final String kind) {
         took(kind);
         if (out.adminReason != RejectReason.NONE) {

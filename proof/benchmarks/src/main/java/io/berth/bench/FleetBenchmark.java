@@ -10,18 +10,17 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** What the benchmarks share: a fleet of some size, and how they are timed. */
+/** The base class of the JMH benchmarks, which provides a fleet of a given size. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public abstract class FleetBenchmark {
-    /** Size of the fleet, without what a benchmark adds. */
+    /** The size of the fleet, excluding sandboxes that a benchmark adds. */
     @Param("1000")
     public int sandboxes;
 
     Fleet fleet;
 
-    /** Builds the fleet and what else is needed. */
     @Setup(Level.Trial)
     public void build() {
         fleet = FleetBuilder.warm(FleetPlan.of(sandboxes));

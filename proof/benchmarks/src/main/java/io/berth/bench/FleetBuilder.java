@@ -3,7 +3,7 @@ package io.berth.bench;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.state.CellSettings;
 
-/** Makes the fleet of a {@link FleetPlan}, function by function. */
+/** Builds the fleet that a {@link FleetPlan} describes. */
 final class FleetBuilder {
     private final FleetPlan plan;
     private final Fleet fleet;
@@ -13,12 +13,12 @@ final class FleetBuilder {
         this.fleet = fleet;
     }
 
-    /** A fleet whose sandboxes have all run once and are idle. */
+    /** Builds a fleet whose sandboxes have all run once and are idle. */
     static Fleet warm(final FleetPlan plan) {
         return build(plan, new Fleet(plan));
     }
 
-    /** The same, with the time that every entry takes. */
+    /** Like {@link #warm}, but also times every log entry. */
     static Fleet grow(final FleetPlan plan, final EntryTimes times) {
         final Fleet fleet = new Fleet(plan);
         fleet.time(times);
@@ -69,13 +69,13 @@ final class FleetBuilder {
         fleet.checkIdle(plan.sandboxes());
     }
 
-    /** Calls the function so often at a time that it has so many sandboxes, and lets all end. */
+    /** Creates {@code count} idle sandboxes by running that many concurrent calls to completion. */
     static void fill(final Fleet fleet, final int function, final int count) {
         occupy(fleet, function, count);
         completeAll(fleet);
     }
 
-    /** Calls a function that has no idle sandbox; returns when all calls are placed. */
+    /** Sends {@code count} calls to a function without idle sandboxes, until all are placed. */
     static void occupy(final Fleet fleet, final int function, final int count) {
         final CommandRing placements = fleet.out.placements;
         final int target = placements.size() + count;

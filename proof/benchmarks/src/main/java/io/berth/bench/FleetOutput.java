@@ -16,18 +16,18 @@ import io.berth.placement.message.WorkerMessages.WorkerWelcome;
 import io.berth.placement.state.CellIds;
 import io.berth.schemas.protocol.RejectReason;
 
-/** Hears for all peers of a {@link Fleet} what they need to go on. */
+/** Collects the state machine's output for the simulated clients and workers of a {@link Fleet}. */
 final class FleetOutput implements PlacementOutput {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** Placements and commands that no peer has answered yet. */
+    /** The placements, starts, stops and revocations that no worker has responded to yet. */
     final CommandRing placements = new CommandRing();
 
     final CommandRing starts = new CommandRing();
     final CommandRing stops = new CommandRing();
     final CommandRing revokes = new CommandRing();
 
-    /** Last command issued to each worker, which it confirms with its next word. */
+    /** The number of the last command to each worker, which its next message acknowledges. */
     final long[] lastCommands;
 
     final long[] workerIds;
@@ -52,10 +52,10 @@ final class FleetOutput implements PlacementOutput {
         clientIds = new long[clients];
     }
 
-    /** Goes on where another is, of which nothing may be unanswered. */
+    /** Copies another output, which must have no pending commands. */
     FleetOutput(final FleetOutput other) {
         if (!other.isAllAnswered()) {
-            throw new IllegalStateException("a fleet is copied while something is unanswered");
+            throw new IllegalStateException("cannot copy a fleet with pending commands");
         }
         lastCommands = other.lastCommands.clone();
         workerIds = other.workerIds.clone();
@@ -67,7 +67,7 @@ final class FleetOutput implements PlacementOutput {
         timerId = other.timerId;
     }
 
-    /** A number that everything said so far has gone into, so that no compiler leaves it out. */
+    /** Returns a checksum of all output so far, to prevent dead code elimination. */
     long consumed() {
         return consumed;
     }
@@ -120,7 +120,7 @@ final class FleetOutput implements PlacementOutput {
         }
     }
 
-    /** A command that is sent again is applied once. */
+    /** Queues a command for its worker, ignoring duplicates. */
     private void onCommand(final SandboxCommand command) {
         final int worker = workerOf(command.workerId);
         if (command.commandNumber <= lastCommands[worker]) {

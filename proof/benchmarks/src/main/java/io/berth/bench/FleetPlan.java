@@ -5,21 +5,19 @@ import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.SandboxKind;
 
 /**
- * How large a fleet is and what its functions are like; the same number of sandboxes always makes
- * the same fleet.
+ * The size and shape of a simulated fleet. Equal sandbox counts yield identical fleets.
  *
- * @param sandboxes idle sandboxes, {@link #MIN_SANDBOXES} to {@link #MAX_SANDBOXES}.
- * @param functions 10,000, or a tenth of the sandboxes where that is less.
- * @param workers one for 200 sandboxes, at least 2.
- * @param tenants one for 100 functions, at least 2.
- * @param spareSandboxes how many more the tables hold than there are.
+ * @param sandboxes the idle sandboxes, {@link #MIN_SANDBOXES} to {@link #MAX_SANDBOXES}.
+ * @param functions a tenth of the sandboxes, at most 10,000.
+ * @param workers one per 200 sandboxes, at least 2.
+ * @param tenants one per 100 functions, at least 2.
+ * @param spareSandboxes the unused capacity of the sandbox tables.
  */
 public record FleetPlan(
         int sandboxes, int functions, int workers, int tenants, int spareSandboxes) {
-    /** Fewer make no fleet. */
     public static final int MIN_SANDBOXES = 100;
 
-    /** What the ids of version 1 hold, less some to start anew. */
+    /** The largest fleet: what version 1 IDs can address, minus headroom for new sandboxes. */
     public static final int MAX_SANDBOXES = 1_000_000;
 
     static final int ZONES = 3;
@@ -40,7 +38,7 @@ public record FleetPlan(
     private static final int MEMORY_STEPS = 3;
     static final int RESERVED_EVERY = 10;
 
-    /** Peers and functions that a benchmark may add to the fleet. */
+    /** The number of workers, and below of functions, that a benchmark may add to the fleet. */
     static final int SPARE_WORKERS = 16;
 
     static final int SPARE_FUNCTIONS = 8_192;
@@ -50,7 +48,6 @@ public record FleetPlan(
     private static final long START_UP_NS = 100 * MS;
     private static final int MAX_QUEUED = 10_000;
 
-    /** The plan for so many sandboxes. */
     public static FleetPlan of(final int sandboxes) {
         if (sandboxes < MIN_SANDBOXES || sandboxes > MAX_SANDBOXES) {
             throw new IllegalArgumentException(
@@ -65,12 +62,12 @@ public record FleetPlan(
                 SPARE);
     }
 
-    /** Sandboxes of this function; they differ by one at most. */
+    /** Returns the function's number of sandboxes. The counts differ by at most one. */
     int sandboxesOf(final int function) {
         return sandboxes / functions + (function < sandboxes % functions ? 1 : 0);
     }
 
-    /** Defaults of version 1, with tables as large as the fleet asks for. */
+    /** Returns the default cluster settings, with tables sized for this fleet. */
     CellSettings cellSettings() {
         final CellSettings d = CellSettings.defaults(42, 1, 2);
         return d.with(
@@ -80,9 +77,7 @@ public record FleetPlan(
                 });
     }
 
-    /**
-     * Three sizes in turn; every tenth function has a reservation, as some have in a real fleet.
-     */
+    /** Cycles through three memory sizes, and gives every tenth function reserved concurrency. */
     PlacementCommands.FunctionSettings functionSettings(final int function) {
         return functionSettings(
                 function,
@@ -91,7 +86,7 @@ public record FleetPlan(
                         : PlacementCommands.FunctionSettings.NONE_RESERVED);
     }
 
-    /** The same with another reservation. */
+    /** Returns the function's settings with the given reserved concurrency. */
     PlacementCommands.FunctionSettings functionSettings(final int function, final long reserved) {
         return new PlacementCommands.FunctionSettings(
                 "tenant-" + function % tenants,

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Storms over workers and zones. */
+/** The {@link Storm} scenarios that affect workers and zones. */
 final class FleetStorms {
     private static final int BUSY_OF_EACH = 20;
     private static final long GRACE_NS = 3_500 * Fleet.MS;
@@ -21,7 +21,7 @@ final class FleetStorms {
 
     private FleetStorms() {}
 
-    /** A worker with 1,000 sandboxes, of which 200 run, is not heard of again. */
+    /** A worker with 1,000 sandboxes, 200 of them busy, disconnects for good. */
     static final class WorkerDeath extends Storm {
         @Override
         void prepare(final Fleet fleet) {
@@ -38,7 +38,7 @@ final class FleetStorms {
         }
     }
 
-    /** A worker with 1,000 sandboxes, of which 200 run, is drained with a deadline. */
+    /** A worker with 1,000 sandboxes, 200 of them busy, is drained with a deadline. */
     static final class WorkerDrain extends Storm {
         @Override
         void prepare(final Fleet fleet) {
@@ -59,7 +59,7 @@ final class FleetStorms {
         }
     }
 
-    /** A worker with 1,000 sandboxes comes back in its grace and reports them all. */
+    /** A worker reconnects within its grace period and reports all its 1,000 sandboxes. */
     static final class WorkerReturn extends Storm {
         private long[] sandboxes;
 
@@ -121,7 +121,7 @@ final class FleetStorms {
         }
     }
 
-    /** A third of all workers is taken out of use, with a deadline, and back. */
+    /** A zone with a third of all workers is evacuated with a deadline, then restored. */
     static final class ZoneEvacuation extends Storm {
         @Override
         void run(final Fleet fleet) {
@@ -136,7 +136,7 @@ final class FleetStorms {
         }
     }
 
-    /** A third of all workers is not heard of again. */
+    /** A zone with a third of all workers disconnects for good. */
     static final class ZoneLoss extends Storm {
         @Override
         void run(final Fleet fleet) {
@@ -148,7 +148,7 @@ final class FleetStorms {
         }
     }
 
-    /** A node wins leadership that knows no session: all workers come back at once. */
+    /** After a leader election, all workers lose their sessions and reconnect together. */
     static final class AllReturn extends Storm {
         @Override
         void run(final Fleet fleet) {

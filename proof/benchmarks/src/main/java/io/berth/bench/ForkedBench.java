@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Runs {@link StormMain} in a JVM of its own and takes in what it finds. */
+/** Runs a benchmark's main class in a separate JVM and collects its results. */
 final class ForkedBench {
     private final List<String> jvmOptions;
     private final Consumer<String> progress;
@@ -24,11 +24,7 @@ final class ForkedBench {
         this.progress = progress;
     }
 
-    /**
-     * Runs a class that prints lines of progress and results.
-     *
-     * @return the results.
-     */
+    /** Runs a class that prints through {@link Output}, and returns its result lines. */
     List<String> run(final Class<?> main, final String... arguments) {
         final List<String> command =
                 BenchJvm.command(jvmOptions, main.getName(), List.of(arguments));
@@ -74,7 +70,7 @@ final class ForkedBench {
         }
     }
 
-    /** What such a JVM says: a line for each step and for each result. */
+    /** The child JVM's output format: one line per progress update or result. */
     static final class Output {
         static final String PROGRESS = "progress\t";
         static final String RESULT = "result\t";

@@ -8,7 +8,7 @@ import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 
-/** Storms over functions, tenants, invocations and what an operator may ask. */
+/** The {@link Storm} scenarios that affect functions, tenants, invocations and admin requests. */
 final class FunctionStorms {
     private static final int MANY = 4_000;
     private static final int FUNCTIONS = 2_000;
@@ -25,12 +25,12 @@ final class FunctionStorms {
         return LargeWorker.settings(name, "tenant-storm", "", keepAliveNs, reserved, memoryMb);
     }
 
-    /** As many as the fleet allows, but at most so many. */
+    /** Returns a tenth of the fleet's sandbox count, capped at {@code most}. */
     private static int upTo(final Fleet fleet, final int most) {
         return Math.min(most, fleet.plan.sandboxes() / 10);
     }
 
-    /** 10,000 idle sandboxes come to the end of their keep-alive at one instant. */
+    /** The keep-alive of 10,000 idle sandboxes expires at the same instant. */
     static final class Expiry extends Storm {
         private static final int EACH = 100;
         private static final long KEEP_ALIVE_NS = 2 * SECOND_NS;
@@ -54,7 +54,7 @@ final class FunctionStorms {
         }
     }
 
-    /** The policy of the cell changes: how idle sandboxes are kept, how many may be started. */
+    /** The cluster's keep-alive policy and scale-up limit are changed. */
     static final class Policy extends Storm {
         @Override
         void run(final Fleet fleet) {
@@ -79,7 +79,7 @@ final class FunctionStorms {
         }
     }
 
-    /** The limit of a tenant rises, of which 2,000 functions wait. */
+    /** A tenant's concurrency limit is raised while 2,000 of its functions have waiting calls. */
     static final class TenantLimit extends Storm {
         @Override
         void prepare(final Fleet fleet) {
@@ -103,7 +103,7 @@ final class FunctionStorms {
         }
     }
 
-    /** The digest over the whole state is asked for. */
+    /** A digest of the whole state is requested. */
     static final class MarkDigest extends Storm {
         @Override
         void run(final Fleet fleet) {
@@ -113,7 +113,7 @@ final class FunctionStorms {
         }
     }
 
-    /** A function with 4,000 sandboxes gets another version, and is deleted then. */
+    /** A function with 4,000 sandboxes is redeployed, then deleted. */
     static final class NewVersion extends Storm {
         private int function;
 
@@ -183,7 +183,7 @@ final class FunctionStorms {
         }
     }
 
-    /** 4,000 placements meet no payload, and all clients are gone. */
+    /** All clients disconnect without sending the payloads for 4,000 placements. */
     static final class ClientLoss extends Storm {
         @Override
         void prepare(final Fleet fleet) {
@@ -210,7 +210,7 @@ final class FunctionStorms {
         }
     }
 
-    /** 2,000 functions wait for room, and a worker comes that has it. */
+    /** A new worker joins while 2,000 functions are waiting for capacity. */
     static final class RoomAppears extends Storm {
         @Override
         void prepare(final Fleet fleet) {
@@ -233,7 +233,7 @@ final class FunctionStorms {
         }
     }
 
-    /** Nothing happens but calls of functions with idle sandboxes. */
+    /** The baseline: only warm calls. */
     static final class Calm extends Storm {
         private static final int PAIRS = 100_000;
         private static final long HALF_STEP_NS = 5_000;

@@ -17,7 +17,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Runs the benchmarks of the heart with JMH, each fleet in a JVM of its own. */
+/** Runs the state machine benchmarks with JMH, each fleet in a separate JVM. */
 public final class HeartBench {
     private static final double MEDIAN = 50;
     private static final String ALLOCATED = "gc.alloc.rate.norm";
@@ -25,22 +25,16 @@ public final class HeartBench {
     private final BenchSettings settings;
     private final Consumer<String> progress;
 
-    /**
-     * @param progress takes a line now and then.
-     */
+    /** {@code progress} receives occasional status lines. */
     public HeartBench(final BenchSettings settings, final Consumer<String> progress) {
         this.settings = settings;
         this.progress = progress;
     }
 
-    /**
-     * Runs what the settings ask for.
-     *
-     * @throws IllegalStateException if a benchmark fails, in one line.
-     */
+    /** Runs the selected benchmarks; throws {@link IllegalStateException} if one fails. */
     public HeartReport run() {
-        // JMH keeps two runs on one machine apart by a file in the directory for temporary files,
-        // where that of another user would stop this one for ever.
+        // JMH's lock file in the temporary directory would block this run for good if another user
+        // had created it.
         System.setProperty("jmh.ignoreLock", "true");
         final List<BenchResult> results = new ArrayList<>();
         for (final HeartBenchmark benchmark : HeartBenchmark.values()) {
@@ -126,7 +120,7 @@ public final class HeartBench {
         return result.getStatistics().getPercentile(MEDIAN);
     }
 
-    /** Older versions of JMH put a dot before the names of what profilers find. */
+    /** Finds a profiler's result by suffix, because older JMH versions prefix labels with a dot. */
     private static double secondary(final RunResult result, final String label) {
         for (final Map.Entry<String, ?> entry : result.getSecondaryResults().entrySet()) {
             if (entry.getKey().endsWith(label)) {

@@ -4,30 +4,30 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** The benchmarks of the heart, in the order in which they run. */
+/** The state machine benchmarks, in the order in which they run. */
 public enum HeartBenchmark {
-    /** Invoke and Completed of a function with idle sandboxes. */
+    /** An Invoke and its Completed, for a function with idle sandboxes. */
     WARM_PAIR(WarmPairBenchmark.class, "warmPair", 1),
 
-    /** The same while many others run. */
+    /** An Invoke and a Completed, while many other calls are running. */
     IN_FLIGHT_PAIR(InFlightPairBenchmark.class, "inFlightPair", 1),
 
-    /** The whole life of a sandbox that serves one invocation. */
+    /** The whole life cycle of a sandbox that serves one invocation. */
     COLD_START(ColdStartBenchmark.class, "coldStart", 1),
 
-    /** Invoke at a limit, and Completed that wakes one who waits. */
+    /** An Invoke queued at a concurrency limit, and a Completed that wakes a queued call. */
     QUEUE_AND_WAKE(QueueAndWakeBenchmark.class, "queueAndWake", 1),
 
-    /** All entries of the death of a worker with 1,000 sandboxes. */
+    /** All log entries caused by the death of a worker with 1,000 sandboxes. */
     WORKER_DEATH(WorkerDeathBenchmark.class, "workerDeath", 10),
 
-    /** One sandbox of 1,000 whose keep-alive ends. */
+    /** The cost per sandbox when the keep-alive of 1,000 sandboxes expires. */
     EXPIRY(ExpiryBenchmark.class, "expiry", 10),
 
-    /** The whole state to memory. */
+    /** Writing a snapshot of the whole state to memory. */
     SNAPSHOT_WRITE(SnapshotBenchmark.class, "snapshotWrite", 2),
 
-    /** The whole state from memory. */
+    /** Loading a snapshot of the whole state from memory. */
     SNAPSHOT_LOAD(SnapshotBenchmark.class, "snapshotLoad", 2);
 
     private final Class<?> type;
@@ -40,27 +40,26 @@ public enum HeartBenchmark {
         this.iterationFactor = iterationFactor;
     }
 
-    /** Its name on the command line and in reports. */
+    /** Returns the name used on the command line and in reports. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** What JMH knows it by. */
+    /** Returns the regular expression that selects this benchmark in JMH. */
     String pattern() {
         return type.getName().replace(".", "\\.") + "\\." + method + "$";
     }
 
-    /** How many iterations it makes for each of the settings: more where each is one shot. */
+    /** Returns the multiplier for the configured iterations, above 1 for single-shot benchmarks. */
     int iterationFactor() {
         return iterationFactor;
     }
 
-    /** Whether an iteration is one operation. */
+    /** Returns whether each iteration is a single operation. */
     boolean isOneShot() {
         return iterationFactor > 1;
     }
 
-    /** All names. */
     public static List<String> names() {
         return Arrays.stream(values()).map(HeartBenchmark::label).toList();
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A snapshot in memory: records with their lengths, in blocks that are used again. */
+/** An in-memory snapshot of the state machine: length-prefixed records in reusable blocks. */
 final class HeartImage {
     private static final int BLOCK_BYTES = 16 << 20;
     private static final long LOG_POSITION = 4711;
@@ -19,7 +19,7 @@ final class HeartImage {
     private int at;
     private long bytes;
 
-    /** Writes the whole state, over what was written before. */
+    /** Writes the whole state, replacing the previous snapshot. */
     void write(final PlacementStateMachine heart) {
         ends.clear();
         block = 0;
@@ -30,7 +30,7 @@ final class HeartImage {
         ends.add(at);
     }
 
-    /** A heart with the state that was written. */
+    /** Returns a new state machine restored from this snapshot. */
     PlacementStateMachine load(final PlacementOutput output) {
         final PlacementStateMachine heart = new PlacementStateMachine(output);
         final SnapshotLoader loader = heart.loader();
@@ -45,12 +45,12 @@ final class HeartImage {
             }
         }
         if (!loader.isDone()) {
-            throw new IllegalStateException("the snapshot has no end");
+            throw new IllegalStateException("the snapshot is incomplete");
         }
         return heart;
     }
 
-    /** Length of all records. */
+    /** Returns the total length of all records. */
     long bytes() {
         return bytes;
     }

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What was measured of the heart.
+ * The results of the state machine benchmarks.
  *
- * @param settings what was asked for.
- * @param results times of operations.
- * @param storms times of entries.
- * @param stateSizes bytes of the state; one, or none where it was not asked for.
+ * @param results the time per operation of each JMH benchmark.
+ * @param storms the time per log entry in each {@link Storm}.
+ * @param stateSizes the state's memory use: one element, or none if it was not measured.
  */
 public record HeartReport(
         BenchSettings settings,
@@ -18,7 +17,7 @@ public record HeartReport(
         List<StormResult> storms,
         List<StateSizes> stateSizes) {
 
-    /** Under the names in JSON. */
+    /** Returns the fields for the JSON report. */
     public Map<String, Object> toMap(final String machine) {
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("machine", machine);
@@ -36,7 +35,7 @@ public record HeartReport(
         return report;
     }
 
-    /** The result of a benchmark at a size, or null. */
+    /** Returns the result of a benchmark at a fleet size, or null if there is none. */
     BenchResult find(final String name, final String access, final int sandboxes) {
         for (final BenchResult result : results) {
             if (result.name().equals(name)

@@ -3,9 +3,8 @@ package io.berth.bench;
 import org.openjdk.jmh.annotations.Benchmark;
 
 /**
- * An Invoke that finds an idle sandbox, and the Completed of one that came long before: two entries
- * of the log, while a hundredth of the sandboxes run, at most 1,000. What an entry needs has left
- * the nearest caches since it was last used.
+ * Measures two log entries: a warm Invoke, and the Completed of a much earlier call. With 1% of the
+ * sandboxes busy (at most 1,000), an entry's data has left the fastest CPU caches.
  */
 public class InFlightPairBenchmark extends PairBenchmark {
     private static final int SANDBOXES_PER_RUN = 100;
@@ -24,7 +23,6 @@ public class InFlightPairBenchmark extends PairBenchmark {
         }
     }
 
-    /** One pair. */
     @Benchmark
     public long inFlightPair() {
         return pair(sequence.next());

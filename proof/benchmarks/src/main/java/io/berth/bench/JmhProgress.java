@@ -11,7 +11,7 @@ import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.format.OutputFormat;
 
-/** Turns what JMH says while it works into lines of progress, and keeps what it said of errors. */
+/** Converts JMH's events to progress lines, and keeps its text output for error reports. */
 final class JmhProgress implements OutputFormat {
     private static final int MAX_KEPT = 1 << 14;
 
@@ -22,7 +22,7 @@ final class JmhProgress implements OutputFormat {
         this.progress = progress;
     }
 
-    /** What a benchmark that failed said, in one line; empty where it said nothing. */
+    /** Returns the first output line that mentions an exception or error, or an empty string. */
     String complaint() {
         return said.toString()
                 .lines()

@@ -3,10 +3,7 @@ package io.berth.bench;
 import io.berth.placement.PlacementCommands;
 import io.berth.schemas.protocol.SandboxKind;
 
-/**
- * One worker beside the others that holds a thousand sandboxes: a label keeps its functions there
- * and all others away.
- */
+/** An extra worker with 1,000 sandboxes. A label pins its functions to it and keeps others off. */
 final class LargeWorker {
     static final String LABEL = "large";
     static final int SANDBOXES = 1_000;
@@ -21,7 +18,7 @@ final class LargeWorker {
     final int worker;
     final int[] functions = new int[FUNCTIONS];
 
-    /** Adds the worker, empty, and its functions. */
+    /** Adds the worker and its functions to the fleet, without any sandboxes. */
     LargeWorker(final Fleet fleet, final int maxSandboxes) {
         worker = fleet.plan.workers();
         fleet.workerHello(worker, maxSandboxes, LABEL);
@@ -30,7 +27,7 @@ final class LargeWorker {
         }
     }
 
-    /** With its sandboxes, all idle. */
+    /** Adds the worker and fills it with idle sandboxes. */
     static LargeWorker filled(final Fleet fleet) {
         final LargeWorker large = new LargeWorker(fleet, SANDBOXES);
         large.fill(fleet);
@@ -43,7 +40,7 @@ final class LargeWorker {
         }
     }
 
-    /** Calls each function so often; sandboxes for that are idle. */
+    /** Calls each function {@code times} times. Enough sandboxes must be idle. */
     void call(final Fleet fleet, final int times) {
         for (final int function : functions) {
             for (int i = 0; i < times; i++) {
@@ -53,7 +50,7 @@ final class LargeWorker {
         }
     }
 
-    /** A small function. */
+    /** Returns the settings of a function with little memory. */
     static PlacementCommands.FunctionSettings settings(
             final String name, final String tenant, final String labels) {
         return settings(name, tenant, labels, KEEP_ALIVE_NS, NONE_RESERVED, MEMORY_MB);

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
-/** A {@link HeartReport} as the tables of docs/performance.md. */
+/** Formats a {@link HeartReport} as Markdown tables. */
 public final class MarkdownReport {
     private static final double NS_PER_US = 1_000.0;
     private static final double NS_PER_MS = 1_000_000.0;
@@ -19,7 +19,7 @@ public final class MarkdownReport {
         this.report = report;
     }
 
-    /** All tables of what was measured, under a line with the machine. */
+    /** Returns all result tables, preceded by a line that describes the machine. */
     public static String of(final HeartReport report, final String machine) {
         final MarkdownReport markdown = new MarkdownReport(report);
         markdown.line(
@@ -94,7 +94,7 @@ public final class MarkdownReport {
         line(row.toString());
     }
 
-    /** As many digits as mean something. */
+    /** Formats with two decimals, or with none from 100 upwards. */
     private static String number(final double value) {
         return String.format(Locale.ROOT, value >= 100 ? "%,.0f" : "%.2f", value);
     }

@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Bytes of everything that can be reached from an object, each thing counted once: as the JVM lays
- * it out with references of four bytes. What is reached through the peers of a benchmark is left
- * out.
+ * Sums the sizes of all objects reachable from a root, counting each once and assuming 4-byte
+ * references. Objects of the benchmark's own package are not followed.
  */
 final class ObjectSizes {
     private static final int HEADER_BYTES = 12;
@@ -29,12 +28,12 @@ final class ObjectSizes {
     private final Deque<Object> open = new ArrayDeque<>();
     private long bytes;
 
-    /** Does not go on from this object. */
+    /** Excludes the object, so that the traversal does not follow it. */
     void leaveOut(final Object object) {
         seen.add(object);
     }
 
-    /** What is added by this object to what was counted before. */
+    /** Returns the size of the objects reachable from {@code root} that were not counted before. */
     long add(final Object root) {
         bytes = 0;
         push(root);
@@ -79,7 +78,7 @@ final class ObjectSizes {
         }
     }
 
-    /** The JDK does not show its fields: about what its maps and lists take. */
+    /** Estimates the size of a JDK object, whose fields are closed to reflection. */
     private void visitOfJdk(final Object object) {
         if (object instanceof Map) {
             ((Map<?, ?>) object)

@@ -3,11 +3,11 @@ package io.berth.bench;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Invoke and Completed in turn, ten microseconds a pair, as at 100,000 invocations a second. */
+/** Alternates Invoke and Completed, one pair per 10 simulated µs (100,000 calls per second). */
 public abstract class PairBenchmark extends FleetBenchmark {
     static final long HALF_STEP_NS = 5_000;
 
-    /** Invokes the function; the run that began first is completed. */
+    /** Invokes the function, then completes the oldest running call. */
     final long pair(final int function) {
         final Fleet cell = fleet;
         cell.advance(HALF_STEP_NS);
@@ -17,7 +17,7 @@ public abstract class PairBenchmark extends FleetBenchmark {
         return cell.out.consumed();
     }
 
-    /** The fleet is still what it was: nothing has expired, no worker was given up. */
+    /** Checks that no sandbox has expired and no worker was declared dead. */
     @TearDown(Level.Trial)
     public void check() {
         FleetBuilder.completeAll(fleet);

@@ -4,8 +4,8 @@ import io.berth.placement.message.OperatorRequests.CreateFunction;
 import org.openjdk.jmh.annotations.Benchmark;
 
 /**
- * An Invoke of a function that is at its limit and waits behind eight others, and a Completed of
- * that function, which wakes the first of them: two entries of the log. The functions in turn.
+ * Measures two log entries: an Invoke that queues behind eight others at a function's concurrency
+ * limit, and a Completed that wakes the first of them. Functions take turns.
  */
 public class QueueAndWakeBenchmark extends PairBenchmark {
     private static final int MAX_FUNCTIONS = 200;
@@ -35,7 +35,6 @@ public class QueueAndWakeBenchmark extends PairBenchmark {
         fleet.checkDone("createFunction");
     }
 
-    /** One comes, one goes, one is woken. */
     @Benchmark
     public long queueAndWake() {
         return pair(fleet.out.placements.function());

@@ -7,7 +7,7 @@ import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.Setup;
 
-/** A snapshot of the whole state, from the heart to memory and back. */
+/** Measures writing a snapshot of the whole state to memory, and loading it. */
 @BenchmarkMode(Mode.SingleShotTime)
 public class SnapshotBenchmark extends FleetBenchmark {
     private HeartImage image;
@@ -19,20 +19,18 @@ public class SnapshotBenchmark extends FleetBenchmark {
         image.write(fleet.heart);
     }
 
-    /** Leaves no garbage of the one before to the one that is measured. */
+    /** Collects the previous iteration's garbage before the measurement. */
     @Setup(Level.Invocation)
     public void collect() {
         System.gc();
     }
 
-    /** Heart to memory. */
     @Benchmark
     public long snapshotWrite() {
         image.write(fleet.heart);
         return image.bytes();
     }
 
-    /** Memory to a new heart. */
     @Benchmark
     public PlacementStateMachine snapshotLoad() {
         return image.load(fleet.out);

@@ -5,13 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The JVM in which the state is measured: {@code <sandboxes>}. */
+/** The child JVM that measures the state's size. Argument: {@code <sandboxes>}. */
 public final class StateSizeMain {
     private static final int FIXED_FIELDS = 6;
 
     private StateSizeMain() {}
 
-    /** Measures and prints. */
     public static void main(final String[] args) {
         final ForkedBench.Output out = new ForkedBench.Output();
         out.progress("measuring the state of " + args[0] + " sandboxes");

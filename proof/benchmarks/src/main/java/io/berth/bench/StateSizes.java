@@ -14,17 +14,16 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * How many bytes the state takes: by what it grows when functions, sandboxes and histograms come,
- * with all indexes, lists and deadlines that come with them.
+ * The state machine's memory use in bytes, measured by its growth as functions, sandboxes and
+ * histograms are added. Each figure includes the related indexes, lists and deadlines.
  *
- * @param sandboxes of the fleet that was measured.
- * @param perSandbox bytes that an idle sandbox takes.
- * @param perFunction bytes that a function takes, its names included, without a histogram.
- * @param perHistogram bytes that a function takes more where a histogram is kept.
- * @param total bytes of the whole state.
- * @param heapInUse bytes of the heap that are in use then, a few MB of the JVM's own and of the
- *     peers with it: what was added up may not be more.
- * @param parts bytes for each sandbox by where they are.
+ * @param sandboxes the size of the measured fleet.
+ * @param perSandbox the size of an idle sandbox.
+ * @param perFunction the size of a function, with its names but without a histogram.
+ * @param perHistogram the extra size of a function's idle time histogram.
+ * @param total the size of the whole state.
+ * @param heapInUse the used heap, with a few MB of overhead; an upper bound for {@code total}.
+ * @param parts the size per sandbox, broken down by field of the state.
  */
 public record StateSizes(
         int sandboxes,
@@ -37,7 +36,7 @@ public record StateSizes(
     private static final int RUNS_FOR_HISTOGRAM = 3;
     private static final long IDLE_NS = Fleet.MS;
 
-    /** Builds the fleet of the plan and measures it on the way. */
+    /** Builds the planned fleet and measures the state after each stage. */
     public static StateSizes measure(final FleetPlan plan) {
         final Fleet fleet = new Fleet(plan);
         final FleetBuilder builder = new FleetBuilder(plan, fleet);
@@ -70,7 +69,7 @@ public record StateSizes(
                 parts);
     }
 
-    /** Under the names in JSON. */
+    /** Returns the fields for the JSON report. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("sandboxes", sandboxes);
@@ -89,7 +88,7 @@ public record StateSizes(
         return Math.round(value * 10) / 10.0;
     }
 
-    /** Calls every function now and then, so that each has idle times to remember. */
+    /** Enables idle time histograms, and calls every function a few times to fill them. */
     private static void keepHistograms(final Fleet fleet) {
         fleet.log()
                 .receive(
@@ -114,7 +113,7 @@ public record StateSizes(
     }
 
     private static long bytesOfHeap() {
-        // Twice: what the first finds dead may have held something.
+        // Collect twice: objects freed by the first GC may have kept others alive.
         System.gc();
         System.gc();
         return ManagementFactory.getMemoryPoolMXBeans().stream()
@@ -129,7 +128,7 @@ public record StateSizes(
         return parts.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Bytes of the state by its fields, in their order: what two share counts for the first. */
+    /** Returns the bytes per field of the state. Shared objects count towards the first field. */
     private static Map<String, Long> partsOf(final PlacementStateMachine heart) {
         final Map<String, Long> parts = new LinkedHashMap<>();
         final ObjectSizes sizes = new ObjectSizes();
@@ -149,7 +148,7 @@ public record StateSizes(
         try {
             return ObjectSizes.get(PlacementStateMachine.class.getDeclaredField("state"), heart);
         } catch (final NoSuchFieldException ex) {
-            throw new IllegalStateException("the heart keeps its state elsewhere", ex);
+            throw new IllegalStateException("the state machine has no field 'state'", ex);
         }
     }
 }

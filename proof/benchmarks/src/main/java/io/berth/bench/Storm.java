@@ -2,17 +2,17 @@ package io.berth.bench;
 
 import io.berth.schemas.protocol.WorkerEventKind;
 
-/** Something that hits much of a fleet at once; none of its entries may take long for that. */
+/** An event that hits much of a fleet simultaneously, yet must not make any log entry slow. */
 abstract class Storm {
     private static final long ANSWER_STEP_NS = 20_000;
 
-    /** Brings the fleet to where the storm begins; nothing is timed. */
+    /** Sets up the fleet for the storm. This is not timed. */
     void prepare(final Fleet fleet) {}
 
-    /** The storm, with all that follows from it. */
+    /** Runs the storm and all the work that it causes. */
     abstract void run(Fleet fleet);
 
-    /** Lets time pass in steps; workers that are there say that they live. */
+    /** Advances time in steps of 1 ms, while connected workers send heartbeats. */
     static void pass(final Fleet fleet, final long durationNs) {
         final long endNs = fleet.nowNs() + durationNs;
         while (fleet.nowNs() < endNs) {
@@ -20,7 +20,7 @@ abstract class Storm {
         }
     }
 
-    /** Lets the workers do what they are told until nothing is left to do. */
+    /** Lets the workers respond to commands until no work remains. */
     static void settle(final Fleet fleet) {
         final FleetOutput out = fleet.out;
         while (fleet.heart.hasWork() || !out.isAllAnswered()) {

@@ -2,11 +2,10 @@ package io.berth.bench;
 
 import java.util.List;
 
-/** The JVM of the storms: {@code <sandboxes> <repetitions> <names>}. */
+/** The child JVM that runs storms. Arguments: {@code <sandboxes> <repetitions> <names>}. */
 public final class StormMain {
     private StormMain() {}
 
-    /** Runs the storms and prints what they found. */
     public static void main(final String[] args) {
         final ForkedBench.Output out = new ForkedBench.Output();
         new StormRunner(

@@ -4,20 +4,15 @@ import io.berth.wire.Drafts;
 import java.util.Map;
 
 /**
- * What the entries of a storm took. Every figure but {@code worstNs} is of the least times that
- * each entry took over the repetitions.
+ * The time taken to apply a storm's log entries. All figures except {@code worstNs} use each
+ * entry's minimum time over the repetitions.
  *
- * @param name of the storm.
- * @param sandboxes size of the fleet.
- * @param entries of the log in the storm.
- * @param totalNs all of them together.
- * @param p50Ns of the entries.
- * @param p99Ns of the entries.
- * @param longestNs the longest entry.
- * @param longestKind which command that is.
- * @param longestAt its number in the storm, from 0.
- * @param overOneMs how many entries take more than a millisecond.
- * @param worstNs the longest that any entry took in any repetition, with the machine's noise.
+ * @param sandboxes the size of the fleet.
+ * @param entries the number of log entries in the storm.
+ * @param longestKind the command type of the slowest entry.
+ * @param longestAt the index of the slowest entry, from 0.
+ * @param overOneMs the number of entries that take more than a millisecond.
+ * @param worstNs the longest time of any entry in any repetition, including noise.
  */
 public record StormResult(
         String name,
@@ -51,7 +46,7 @@ public record StormResult(
                 times.worstNs());
     }
 
-    /** The result under its names in JSON. */
+    /** Returns the fields for the JSON report. */
     public Map<String, Object> toMap() {
         return Drafts.values(this);
     }

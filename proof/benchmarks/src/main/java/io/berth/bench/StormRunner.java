@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Runs every {@link Storm} several times, each time on a copy of the same fleet, and keeps for
- * every entry the least time that it took.
- */
+/** Repeats every {@link Storm} on copies of one fleet, and keeps each entry's minimum time. */
 final class StormRunner {
     private static final int WARM_UP_SANDBOXES = 10_000;
     private static final int WARM_UPS = 5;
@@ -30,7 +27,7 @@ final class StormRunner {
         this.results = results;
     }
 
-    /** By name, in the order in which they run. */
+    /** Returns the storms by name, in the order in which they run. */
     private static Map<String, Supplier<Storm>> storms() {
         final Map<String, Supplier<Storm>> storms = new LinkedHashMap<>();
         storms.put("calm", FunctionStorms.Calm::new);
@@ -52,7 +49,7 @@ final class StormRunner {
         return storms;
     }
 
-    /** Names of all, with that of the empty loop and that of the fleet's growth. */
+    /** Returns all storm names, including the empty loop ("noise") and fleet setup ("growth"). */
     static List<String> names() {
         final List<String> names = new ArrayList<>(List.of("noise", "growth"));
         names.addAll(storms().keySet());
@@ -60,7 +57,7 @@ final class StormRunner {
     }
 
     void run(final int sandboxes, final List<String> names) {
-        // The compiler is done with it all before the first time is taken.
+        // Warm up the JIT compiler before anything is measured.
         new StormRunner(WARM_UPS, line -> {}, result -> {})
                 .runAll(Math.min(sandboxes, WARM_UP_SANDBOXES), names);
         runAll(sandboxes, names);
@@ -105,7 +102,7 @@ final class StormRunner {
         results.accept(StormResult.of(name, base.plan.sandboxes(), times));
     }
 
-    /** What the clock shows of entries that do nothing, over about as long. */
+    /** Times empty entries, to show the measurement's noise. */
     private void noise(final FleetPlan plan) {
         final EntryTimes times = new EntryTimes();
         times.reserve(NOISE_ENTRIES);
@@ -120,7 +117,7 @@ final class StormRunner {
         results.accept(StormResult.of("noise", plan.sandboxes(), times));
     }
 
-    /** A cell grows from nothing to the whole fleet. */
+    /** Times the entries that grow a cluster from empty to the full fleet. */
     private void growth(final FleetPlan plan) {
         final EntryTimes times = new EntryTimes();
         times.reserve(ENTRIES_PER_SANDBOX * (plan.sandboxes() + plan.functions()));

@@ -3,16 +3,9 @@ package io.berth.bench;
 import io.berth.wire.Drafts;
 import java.util.Map;
 
-/**
- * What was set as a target, and what was measured.
- *
- * @param name of what is bounded.
- * @param bound in words.
- * @param measured in words.
- * @param met whether it is within the bound.
- */
+/** A performance target and its measurement. The bound and the measured value are display text. */
 public record Target(String name, String bound, String measured, boolean met) {
-    /** Under the names in JSON. */
+    /** Returns the fields for the JSON report. */
     public Map<String, Object> toMap() {
         return Drafts.values(this);
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** What the figures of a {@link HeartReport} should be, beside what they are. */
+/** Compares the figures of a {@link HeartReport} with the performance targets. */
 public final class Targets {
     private static final double PAIR_NS = 1_000;
     private static final double ZIPF_RATIO = 1.5;
@@ -18,7 +18,7 @@ public final class Targets {
     private static final double FUNCTION_BYTES = 500;
     private static final double HISTOGRAM_BYTES = 512;
 
-    /** JMH's own allocations, spread over the operations of an iteration, are below this. */
+    /** Fewer bytes per operation than this count as zero, to allow for JMH's own allocations. */
     private static final double NO_BYTES = 0.5;
 
     private static final Set<HeartBenchmark> WITHOUT_ALLOCATION =
@@ -28,7 +28,7 @@ public final class Targets {
                     HeartBenchmark.COLD_START,
                     HeartBenchmark.QUEUE_AND_WAKE);
 
-    /** What may hit a cell at any time, without an operator who asks for it. */
+    /** The storms that are part of normal operation, unlike changes to functions or settings. */
     private static final List<String> BOUNDED_STORMS =
             List.of(
                     "calm",
@@ -50,7 +50,7 @@ public final class Targets {
         this.report = report;
     }
 
-    /** Those for which there is a figure. */
+    /** Returns the targets for which the report has a measurement. */
     public static List<Target> of(final HeartReport report) {
         final Targets all = new Targets(report);
         all.pairs();

@@ -4,11 +4,11 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 
 /**
- * An Invoke that finds an idle sandbox, and the Completed that gives it back: two entries of the
- * log. Ten microseconds of cluster time apart, as at 100,000 invocations a second.
+ * Measures two log entries: an Invoke that finds an idle sandbox, and its Completed. Pairs are 10
+ * µs of cluster time apart, as at 100,000 invocations per second.
  */
 public class WarmPairBenchmark extends PairBenchmark {
-    /** Which functions are called. */
+    /** The distribution of calls over functions. */
     @Param({"UNIFORM", "ZIPF", "SINGLE"})
     public Access access;
 
@@ -20,7 +20,6 @@ public class WarmPairBenchmark extends PairBenchmark {
         sequence = new AccessSequence(access, fleet.plan.functions());
     }
 
-    /** One pair. */
     @Benchmark
     public long warmPair() {
         return pair(sequence.next());

@@ -7,8 +7,8 @@ import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * The death of a worker with 1,000 sandboxes, of which 200 run: its session closes, a new
- * incarnation says Hello, and what was there is buried, entry by entry; all of them together.
+ * Measures all log entries of the death of a worker with 1,000 sandboxes, 200 of them busy: its
+ * session closes, a new incarnation registers, and the old sandboxes are removed.
  */
 @BenchmarkMode(Mode.SingleShotTime)
 public class WorkerDeathBenchmark extends FleetBenchmark {
@@ -23,7 +23,6 @@ public class WorkerDeathBenchmark extends FleetBenchmark {
         large = new LargeWorker(fleet, LargeWorker.SANDBOXES);
     }
 
-    /** Fills the worker. */
     @Setup(Level.Invocation)
     public void fill() {
         fleet.out.placements.clear();
@@ -32,7 +31,6 @@ public class WorkerDeathBenchmark extends FleetBenchmark {
         large.call(fleet, BUSY_OF_EACH);
     }
 
-    /** One death. */
     @Benchmark
     public long workerDeath() {
         fleet.closeWorker(large.worker);

@@ -1,5 +1,5 @@
 /**
- * What an entry of the log costs: benchmarks of the heart alone, over fleets of a thousand to a
- * million sandboxes that are built by the heart's own commands.
+ * Benchmarks of the cost of applying a log entry to the state machine in isolation. They use
+ * simulated fleets of a thousand to a million sandboxes, built with ordinary commands.
  */
 package io.berth.bench;

@@ -2,13 +2,13 @@ package io.berth.bench.peers;
 
 import java.util.List;
 
-/** What the libraries of peers ask of the JVM. */
+/** The JVM options that the libraries of the compared systems need. */
 public final class LibraryOptions {
     private static final int WARNS_OF_UNSAFE = 24;
 
     private LibraryOptions() {}
 
-    /** Native code and memory outside the heap, of which newer JVMs warn. */
+    /** Returns the options that silence newer JVMs' warnings about native and off-heap access. */
     public static List<String> ofJvm() {
         return Runtime.version().feature() >= WARNS_OF_UNSAFE
                 ? List.of(

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The servers of a subject and the directories that they have, all removed at the end. Used by one
- * thread, but for {@link #close()}.
+ * The server processes and temporary directories of one benchmarked system, all removed on close.
+ * Not thread-safe, except for {@link #close()}.
  */
 public final class PeerGroup implements AutoCloseable {
     private final Path logs;
@@ -23,11 +23,7 @@ public final class PeerGroup implements AutoCloseable {
     private final List<SubjectProcess> servers = new ArrayList<>();
     private boolean closed;
 
-    /**
-     * Makes the directories.
-     *
-     * @param name of the subject.
-     */
+    /** Creates the directories for the benchmarked system called {@code name}. */
     public PeerGroup(final String name, final SubjectContext context) {
         try {
             logs = Files.createDirectories(context.directory().resolve("logs"));
@@ -37,26 +33,27 @@ public final class PeerGroup implements AutoCloseable {
                             ? memory
                             : Files.createDirectories(context.directory().resolve("data"));
         } catch (final IOException ex) {
-            throw new IllegalStateException(name + " has no directory: " + ex.getMessage(), ex);
+            throw new IllegalStateException(
+                    name + " could not create its directories: " + ex.getMessage(), ex);
         }
     }
 
-    /** What an acknowledged operation survives. */
+    /** Describes where an acknowledged operation is stored: in the page cache or on disk. */
     public static String durability(final SubjectContext context) {
         return context.fileSyncLevel() == 0 ? "kernels of a majority" : "disks of a majority";
     }
 
-    /** In memory whatever the durability, for media drivers. */
+    /** Returns a directory for media drivers, which is always in shared memory. */
     public Path memory() {
         return memory;
     }
 
-    /** For logs and databases: in memory where nothing is synced, else on disk. */
+    /** Returns the directory for logs and databases: on disk with fsync, else in shared memory. */
     public Path data() {
         return data;
     }
 
-    /** Starts one more, of any program. */
+    /** Starts a server process with the given command line. */
     public synchronized SubjectProcess start(final String name, final List<String> command) {
         checkOpen();
         final SubjectProcess server = SubjectProcess.start(name, logs, command);
@@ -64,7 +61,7 @@ public final class PeerGroup implements AutoCloseable {
         return server;
     }
 
-    /** Starts one more, in a JVM like this one. */
+    /** Starts a server process with this JVM's Java binary and class path. */
     public synchronized SubjectProcess startJava(
             final String name,
             final List<String> jvmOptions,
@@ -79,21 +76,20 @@ public final class PeerGroup implements AutoCloseable {
 
     private void checkOpen() {
         if (closed) {
-            throw new IllegalStateException("the benchmark ends");
+            throw new IllegalStateException("the benchmark is shutting down");
         }
     }
 
-    /** All that were started, in order. */
+    /** Returns all started servers, in start order. */
     public synchronized List<SubjectProcess> servers() {
         return List.copyOf(servers);
     }
 
-    /** Their handles, in order. */
     public List<ProcessHandle> handles() {
         return servers().stream().map(SubjectProcess::handle).toList();
     }
 
-    /** Ports that were free a moment ago, different from each other. */
+    /** Returns distinct ports that were free a moment ago. */
     public static int[] freePorts(final int count) {
         final List<ServerSocket> sockets = new ArrayList<>();
         try {
@@ -112,11 +108,11 @@ public final class PeerGroup implements AutoCloseable {
         try {
             socket.close();
         } catch (final IOException ignored) {
-            // The port is then not free, which its user will say.
+            // The port stays in use, which the server that tries to bind it will report.
         }
     }
 
-    /** Ends the servers, stopped or not, and removes the directories. Throws nothing. */
+    /** Kills the servers, even paused ones, and removes the directories. Never throws. */
     @Override
     public synchronized void close() {
         closed = true;
@@ -134,7 +130,7 @@ public final class PeerGroup implements AutoCloseable {
                 Files.deleteIfExists(path);
             }
         } catch (final IOException ignored) {
-            // What can't be removed is left, under the name of this benchmark.
+            // Leave what can't be deleted; the directory's name identifies this benchmark.
         }
     }
 }

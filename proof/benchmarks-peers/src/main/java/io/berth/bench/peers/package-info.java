@@ -1,6 +1,5 @@
 /**
- * What Berth is measured against, as subjects of the side-by-side harness: the same state machine
- * behind another Raft library, placement kept in etcd, and the same state machine with no log at
- * all. Never shipped.
+ * The systems that the side-by-side benchmark compares with Berth: Berth's state machine on another
+ * Raft library, placement in etcd, and the state machine without a log. Not shipped.
  */
 package io.berth.bench.peers;

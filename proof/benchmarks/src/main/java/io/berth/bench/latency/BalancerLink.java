@@ -3,20 +3,16 @@ package io.berth.bench.latency;
 import io.berth.client.transport.MessageOffer;
 import org.agrona.DirectBuffer;
 
-/** One session with what decides, whatever brings the messages there. Used by one thread. */
+/** A session with a balancer under test, over any transport. Not thread-safe. */
 public interface BalancerLink extends MessageOffer, AutoCloseable {
-    /** Takes a message that came back. */
+    /** Receives messages from the balancer. */
     @FunctionalInterface
     interface MessageListener {
-        /** Must not throw; the bytes are valid during the call only. */
+        /** Handles a message, whose bytes are valid only during this call. Must not throw. */
         void onMessage(DirectBuffer buffer, int offset, int length);
     }
 
-    /**
-     * Sends and receives what there is.
-     *
-     * @return a measure of work done.
-     */
+    /** Sends and receives pending messages, and returns a work count. */
     int poll(MessageListener listener);
 
     @Override

@@ -5,14 +5,14 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * The loader of what runs on an Aeron cluster. Arguments: {@code echo} or {@code decision}, the
- * ingress endpoints, the address of this machine, and the number of workers.
+ * The load generator for services on Aeron Cluster. Arguments: {@code echo} or {@code decision},
+ * the ingress endpoints, this machine's address, and the number of workers.
  */
 public final class ClusterLoader {
-    /** Loads a cluster that echoes. */
+    /** The mode for a cluster that only echoes messages. */
     public static final String ECHO = "echo";
 
-    /** Loads a cluster that decides. */
+    /** The mode for a cluster that makes placement decisions. */
     public static final String DECISION = "decision";
 
     private ClusterLoader() {}

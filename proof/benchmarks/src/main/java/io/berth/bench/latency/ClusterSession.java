@@ -10,9 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * A session with an Aeron cluster, its channels as those of a client of Berth. The same for a
- * cluster that decides and one that echoes. Follows no leader: an election during a measurement is
- * a fault.
+ * An Aeron Cluster session with a Berth client's channel settings, for both Berth and the echo
+ * service. A leader change is not followed: an election during a measurement is a fault.
  */
 public final class ClusterSession implements BalancerLink {
     private static final String TERM_LENGTH = "128k";
@@ -26,11 +25,10 @@ public final class ClusterSession implements BalancerLink {
     private int received;
 
     /**
-     * Connects.
+     * Connects to the cluster. The polling thread runs the Aeron conductor.
      *
-     * @param aeron whose conductor is run by whoever polls.
-     * @param ingressEndpoints {@code 0=host:port,…}.
-     * @param host IP literal of this machine.
+     * @param ingressEndpoints the members, as {@code 0=host:port,…}.
+     * @param host this machine's IP address.
      */
     public ClusterSession(final Aeron aeron, final String ingressEndpoints, final String host) {
         conductor = aeron.conductorAgentInvoker();
@@ -80,7 +78,7 @@ public final class ClusterSession implements BalancerLink {
         try {
             cluster.close();
         } catch (final AeronException ignored) {
-            // Nobody is left to be told.
+            // The cluster is unreachable, so there is nobody to notify.
         }
     }
 

@@ -3,12 +3,12 @@ package io.berth.bench.latency;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What one worker has to tell, in number order from 1: sent at once when the last message is half a
- * millisecond old, gathered up to 32 a message otherwise, as workers of Berth do. The same for what
- * decides and for what echoes, so that both put as many entries into the log.
+ * A worker's outgoing events, numbered from 1. As in Berth's workers, they are sent immediately if
+ * the last message is 0.5 ms old, and otherwise batched, up to 32 per message. The decision and
+ * echo benchmarks share this class, so that both create equally many log entries.
  */
 final class CompletionQueue {
-    /** Most a message. */
+    /** The maximum number of events per message. */
     static final int MOST = 32;
 
     private static final long GATHER_NS = TimeUnit.MICROSECONDS.toNanos(500);
@@ -23,13 +23,13 @@ final class CompletionQueue {
     private long progressNs;
     private boolean sentBefore;
 
-    /** One more; there is room for twice what may be outstanding. */
+    /** Appends an event. The capacity is twice the limit on outstanding operations. */
     void add(final long item) {
         added++;
         items[(int) (added & CAPACITY - 1)] = item;
     }
 
-    /** How many to send now, 0: none yet. */
+    /** Returns the number of events to send now, which may be 0. */
     int due(final long nowNs) {
         final int waiting = (int) (added - sent);
         if (waiting >= MOST) {
@@ -38,19 +38,19 @@ final class CompletionQueue {
         return waiting > 0 && (!sentBefore || nowNs - lastSendNs >= GATHER_NS) ? waiting : 0;
     }
 
-    /** Number of the first that is not sent. */
+    /** Returns the number of the first unsent event. */
     long firstUnsent() {
         return sent + 1;
     }
 
-    /** The one with a number that is not acknowledged. */
+    /** Returns the event with this number, which must not be acknowledged yet. */
     long item(final long number) {
         return items[(int) (number & CAPACITY - 1)];
     }
 
     /**
-     * What was not acknowledged for a quarter of a second is sent again, as workers do: what waits
-     * for a session that was slow leaves a node with the next entry.
+     * Resends events that were unacknowledged for 250 ms, as workers do. The new log entry also
+     * makes the node flush responses that it has queued for a slow session.
      */
     void rewindIfUnanswered(final long nowNs) {
         if (sent > acknowledged && nowNs - progressNs >= RESEND_NS) {
@@ -59,7 +59,7 @@ final class CompletionQueue {
         }
     }
 
-    /** So many were sent in one message. */
+    /** Records that {@code count} events were sent in one message. */
     void onSent(final int count, final long nowNs) {
         if (sent == acknowledged) {
             progressNs = nowNs;
@@ -69,16 +69,12 @@ final class CompletionQueue {
         sentBefore = true;
     }
 
-    /** Number of the first that is not acknowledged. */
+    /** Returns the number of the first unacknowledged event. */
     long firstUnacknowledged() {
         return acknowledged + 1;
     }
 
-    /**
-     * All up to this number were acknowledged.
-     *
-     * @return false for a number that there is not.
-     */
+    /** Acknowledges all events up to {@code number}. Returns false if there is no such event. */
     boolean acknowledge(final long number, final long nowNs) {
         if (number > added) {
             return false;
@@ -91,7 +87,7 @@ final class CompletionQueue {
         return true;
     }
 
-    /** Number of the last that was sent. */
+    /** Returns the number of the last sent event. */
     long lastSent() {
         return sent;
     }

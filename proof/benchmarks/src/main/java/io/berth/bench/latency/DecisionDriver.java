@@ -20,15 +20,13 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Decisions: Invoke until Placed, then the worker's Completed until its WorkerAck. A client and
- * workers that speak the protocol without libraries around it: sandboxes start at once, and the
- * word of the worker leaves as soon as the placement is seen. Every placement is checked: asked
- * for, of a sandbox that was started, with a token above all that the sandbox had before.
- *
- * <p>The sessions may lead to anything that decides as Berth does.
+ * Drives placement decisions: Invoke until Placed, then the worker's Completed until its WorkerAck.
+ * It speaks the raw protocol as one client and several workers, whose sandboxes start and finish
+ * instantly. Each placement is checked to be requested, on a known worker, and to carry a higher
+ * token than all before. Works with any balancer that speaks Berth's protocol.
  */
 public final class DecisionDriver extends TwoStepDriver {
-    /** Most decisions outstanding, and sandboxes made before the first. */
+    /** The limit on outstanding decisions, and the number of sandboxes started beforehand. */
     public static final int OUTSTANDING = 512;
 
     private static final long DEADLINE_NS = 60_000_000_000L;
@@ -63,7 +61,7 @@ public final class DecisionDriver extends TwoStepDriver {
     private long lastLookNs;
     private int open;
 
-    /** What one worker knows of itself. */
+    /** The protocol state of one simulated worker. */
     private static final class RawWorker {
         private long workerId;
         private long registrationEpoch;
@@ -72,11 +70,11 @@ public final class DecisionDriver extends TwoStepDriver {
         private long lastMessage;
         private long lastMessageNs = System.nanoTime();
 
-        /** Sandboxes by the order in which they were started. */
+        /** The sandbox IDs, in start order. */
         private final LongArrayList sandboxes = new LongArrayList();
     }
 
-    /** Of the runs before the first that is measured. */
+    /** Counts the setup calls that precede the measurement. */
     private static final class Counts implements OperationListener {
         private int answered;
         private int finished;
@@ -105,13 +103,12 @@ public final class DecisionDriver extends TwoStepDriver {
     }
 
     /**
-     * Registers client and workers (named worker-0, worker-1 …), makes the function, starts {@link
-     * #OUTSTANDING} sandboxes and runs each once.
+     * Registers the client and workers (worker-0, worker-1 …), creates the function, starts {@link
+     * #OUTSTANDING} sandboxes and runs each once. Throws if the setup fails.
      *
-     * @param client a session that may also say what operators say.
-     * @param workerLinks a session for each worker, at least one.
-     * @param transport closed after the sessions.
-     * @throws IllegalStateException with one line when it does not come to that.
+     * @param client a session that may also send admin commands.
+     * @param workerLinks one session per worker, at least one.
+     * @param transport the resource to close after the sessions.
      */
     public static DecisionDriver connect(
             final BalancerLink client,
@@ -139,7 +136,7 @@ public final class DecisionDriver extends TwoStepDriver {
         setup.registerClient(OUTSTANDING);
     }
 
-    /** As many at once as there are slots, and none ends before all are placed. */
+    /** Forces one sandbox per slot, by holding back completions until all calls are placed. */
     private void startSandboxes() {
         final Counts counts = new Counts();
         hold();
@@ -186,8 +183,8 @@ public final class DecisionDriver extends TwoStepDriver {
     }
 
     /**
-     * As clients do: the same bytes again where there was no answer for a quarter of a second. What
-     * waits for a session that was slow leaves a node with the next entry.
+     * Resends each Invoke that had no response for 250 ms, as clients do. The new log entry also
+     * makes the node flush responses that it has queued for a slow session.
      */
     @Override
     void keepClient(final long nowNs) {
@@ -204,8 +201,6 @@ public final class DecisionDriver extends TwoStepDriver {
         }
     }
 
-    // ---- what the client hears
-
     @Override
     void onClientMessage(final DirectBuffer message, final int offset, final int length) {
         header.wrap(message, offset);
@@ -218,11 +213,13 @@ public final class DecisionDriver extends TwoStepDriver {
         } else if (templateId == EndedDecoder.TEMPLATE_ID) {
             onEnded(message, offset);
         } else if (templateId != WaitingDecoder.TEMPLATE_ID) {
-            fault("the client was told message " + templateId);
+            fault("the client got unexpected message type " + templateId);
         }
     }
 
-    /** Asked again, answered meanwhile, and over by now: fine, but for what is still open. */
+    /**
+     * Handles Ended, which is a harmless reply to a resent Invoke unless that call is still open.
+     */
     private void onEnded(final DirectBuffer message, final int offset) {
         ended.wrapAndApplyHeader(message, offset, header);
         final int slot = ended.requestSlot();
@@ -238,10 +235,10 @@ public final class DecisionDriver extends TwoStepDriver {
         final long token = placed.token();
         final int worker = workerOf(placed.workerId());
         if (slot < OUTSTANDING && token == tokens[slot]) {
-            return; // the answer to a question asked again
+            return; // a duplicate response to a resent Invoke
         }
         if (slot >= OUTSTANDING || !isOpen[slot] || placed.sequence() != sequences[slot]) {
-            fault("a placement came that nobody had asked for, or twice");
+            fault("received an unrequested or duplicate placement");
         } else if (worker < 0 || token <= highestToken) {
             fault("a placement with token " + token + " came after " + highestToken);
         } else {
@@ -264,8 +261,6 @@ public final class DecisionDriver extends TwoStepDriver {
         return -1;
     }
 
-    // ---- what a worker hears and says
-
     @Override
     void onWorkerMessage(
             final int worker, final DirectBuffer message, final int offset, final int length) {
@@ -283,11 +278,16 @@ public final class DecisionDriver extends TwoStepDriver {
                 }
             }
             case RevokeTokenDecoder.TEMPLATE_ID -> {
-                // Of a run that has begun: it ends as it ends.
+                // The run has already started, so it completes normally despite the revocation.
                 revoke.wrapAndApplyHeader(message, offset, header);
                 isNext(workers[worker], revoke.commandNumber());
             }
-            default -> fault("worker " + worker + " was told message " + header.templateId());
+            default ->
+                    fault(
+                            "worker "
+                                    + worker
+                                    + " got unexpected message type "
+                                    + header.templateId());
         }
     }
 
@@ -335,7 +335,7 @@ public final class DecisionDriver extends TwoStepDriver {
         return sent(worker, events.encodedLength());
     }
 
-    /** With nothing to tell, the lease is renewed by a pulse. */
+    /** Renews the worker's lease with a heartbeat if it has had no events to send. */
     @Override
     int keepWorker(final int worker, final CompletionQueue queue, final long nowNs) {
         final RawWorker self = workers[worker];

@@ -23,9 +23,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What comes before the first decision: the function, the workers, the client. Each question is
- * asked again until it is answered; every answer of a kind counts, as each session has one question
- * at a time.
+ * Sets up the function, workers and client before the first decision. Requests are resent until a
+ * response arrives. Responses are matched by type, as each session has one request in flight.
  */
 final class DecisionSetup {
     private static final String TENANT = "bench";
@@ -61,7 +60,7 @@ final class DecisionSetup {
     private Registration registration;
     private String refusal;
 
-    /** What the balancer said to a worker's Hello. */
+    /** The balancer's response to a worker's Hello. */
     record Registration(long workerId, long registrationEpoch, long leaseNs) {}
 
     DecisionSetup(final BalancerLink client, final List<BalancerLink> workers) {
@@ -77,7 +76,7 @@ final class DecisionSetup {
         return functionId;
     }
 
-    /** The tenant with room for all, and the function. */
+    /** Creates the function, and its tenant with a concurrency limit that is never reached. */
     void createFunction() {
         final SetTenantEncoder tenant = new SetTenantEncoder();
         askOperator(
@@ -114,7 +113,6 @@ final class DecisionSetup {
                                 .encodedLength());
     }
 
-    /** Says Hello for a worker. */
     Registration registerWorker(final int index) {
         final WorkerHelloEncoder hello = new WorkerHelloEncoder();
         final long nonce = random();
@@ -142,7 +140,7 @@ final class DecisionSetup {
         return registration;
     }
 
-    /** Says Hello for the client and asks for the function's id. */
+    /** Registers the client and resolves the function's ID. */
     void registerClient(final int slots) {
         final ClientHelloEncoder hello = new ClientHelloEncoder();
         final long nonce = random();
@@ -210,20 +208,14 @@ final class DecisionSetup {
                 });
     }
 
-    /** What has to be done while something is awaited. */
+    /** The work to do while waiting for a condition. */
     @FunctionalInterface
     interface Work {
-        /**
-         * @return a measure of work done.
-         */
+        /** Returns a work count. */
         int doWork();
     }
 
-    /**
-     * Does work until a condition holds, looked at first.
-     *
-     * @throws IllegalStateException when it does not within half a minute.
-     */
+    /** Does the work until the condition holds; throws after 30 seconds. */
     void await(final String what, final BooleanSupplier condition, final Work work) {
         final long limitNs = System.nanoTime() + LIMIT_NS;
         while (!condition.getAsBoolean()) {

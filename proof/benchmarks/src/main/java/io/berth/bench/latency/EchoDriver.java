@@ -5,8 +5,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The floor of a decision: the same messages by length, the same sessions, the same halves; each is
- * only sent back.
+ * The baseline for {@link DecisionDriver}: the same sessions, steps and message lengths, but the
+ * cluster only echoes each message.
  */
 public final class EchoDriver extends TwoStepDriver {
     private final UnsafeBuffer buffer =

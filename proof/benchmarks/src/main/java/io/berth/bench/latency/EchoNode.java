@@ -2,14 +2,11 @@ package io.berth.bench.latency;
 
 import io.berth.node.NodeLauncher;
 
-/**
- * A node as Berth's, with the same driver, archive and consensus module, that applies the log to an
- * {@link EchoService}.
- */
+/** A node with Berth's driver, archive and consensus module that runs an {@link EchoService}. */
 public final class EchoNode {
     private EchoNode() {}
 
-    /** Starts the node of a properties file, as {@link io.berth.node.BerthNode} does. */
+    /** Starts the node from a properties file, as {@link io.berth.node.BerthNode} does. */
     public static void main(final String[] args) {
         System.exit(
                 new NodeLauncher(

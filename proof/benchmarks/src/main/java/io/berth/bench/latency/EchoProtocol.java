@@ -6,17 +6,15 @@ import io.berth.schemas.protocol.PlacedEncoder;
 import io.berth.schemas.protocol.WorkerAckEncoder;
 import io.berth.schemas.protocol.WorkerEventsEncoder;
 
-/**
- * Messages of the echo: as long as those of a decision, with nothing in them but what is echoed.
- */
+/** The layout of echo messages, which are padded to the lengths of a decision's messages. */
 final class EchoProtocol {
-    /** int: length of the answer. */
+    /** The offset of an int: the requested length of the response. */
     static final int ANSWER_LENGTH = 0;
 
-    /** long: the operation, or the number of the last completion. */
+    /** The offset of a long: the operation ID, or the number of the batch's last completion. */
     static final int WHAT = 8;
 
-    /** Bytes of the message that the answer repeats. */
+    /** The number of leading bytes that the response copies from the request. */
     static final int REPEATED = 16;
 
     private static final String ENDPOINT = "127.0.0.1:40000";
@@ -31,7 +29,7 @@ final class EchoProtocol {
 
     private EchoProtocol() {}
 
-    /** Length of a message with so many completions. */
+    /** Returns the length of a WorkerEvents message with {@code count} completions. */
     static int eventsLength(final int count) {
         return MessageHeaderEncoder.ENCODED_LENGTH
                 + WorkerEventsEncoder.BLOCK_LENGTH

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Sends back what comes out of the log, with the length that the message asks for. */
+/** A clustered service that responds to each message with the length that the message requests. */
 public final class EchoService implements ClusteredService {
     private static final long OFFER_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -40,7 +40,7 @@ public final class EchoService implements ClusteredService {
         final long limitNs = System.nanoTime() + OFFER_LIMIT_NS;
         while (session.offer(answer, 0, answerLength) < 0) {
             if (System.nanoTime() - limitNs >= 0) {
-                throw new ClusterException("an answer did not leave");
+                throw new ClusterException("could not send a response");
             }
             cluster.idleStrategy().idle();
         }

@@ -9,16 +9,16 @@ import java.util.Locale;
 import org.HdrHistogram.HistogramLogWriter;
 
 /**
- * The latencies as files that others can read: of each subject and mode the percentiles ({@code
- * .hgrm}, in microseconds), of each subject every turn with its time ({@code .hlog}, in
- * nanoseconds, tagged with the mode), and the figures of each turn ({@code turns.csv}).
+ * Exports latencies for other tools: percentiles per {@link Subject} and mode ({@code .hgrm}, in
+ * microseconds), a histogram per turn ({@code .hlog}, in nanoseconds, tagged with the mode), and a
+ * summary of each turn ({@code turns.csv}).
  */
 public final class HistogramFiles {
     private static final double NS_PER_US = 1_000;
 
     private HistogramFiles() {}
 
-    /** Writes all of them into a directory that is there. */
+    /** Writes all files into an existing directory. */
     public static void write(final Path directory, final LatencyReport report) throws IOException {
         for (final ModeResults result : report.results()) {
             final Path file = directory.resolve(result.subject() + "-" + result.label() + ".hgrm");

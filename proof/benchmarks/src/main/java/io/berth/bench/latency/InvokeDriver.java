@@ -14,14 +14,14 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The whole thing: the low-level client calls a function, which runs on a worker and gives its
- * payload back. Every result is compared with what was sent.
+ * Measures end-to-end calls: the low-level client invokes a function that echoes its payload on a
+ * worker. Every result is checked against its call.
  */
 public final class InvokeDriver implements OperationDriver {
-    /** Bytes of a payload, and of a result. */
+    /** The size of each payload and result, in bytes. */
     public static final int PAYLOAD_LENGTH = 64;
 
-    /** Most calls outstanding. */
+    /** The maximum number of outstanding calls. */
     public static final int OUTSTANDING = 256;
 
     private static final long READY_NS = TimeUnit.SECONDS.toNanos(30);
@@ -59,11 +59,7 @@ public final class InvokeDriver implements OperationDriver {
         request.functionHandle(client.function(tenant, function)).deadlineNs(DEADLINE_NS);
     }
 
-    /**
-     * Connects, and returns when the balancer has answered.
-     *
-     * @param isBooked whether calls run under bookings.
-     */
+    /** Connects and waits until the client is ready. {@code isBooked} enables bookings. */
     public static InvokeDriver connect(
             final String ingress,
             final String tenant,
@@ -77,7 +73,7 @@ public final class InvokeDriver implements OperationDriver {
         return driver;
     }
 
-    /** Arguments: the ingress endpoints, tenant and name of the function, whether to book. */
+    /** Takes the ingress endpoints, tenant, function name and whether to use bookings. */
     public static void main(final String[] args) {
         Loader.serve(() -> connect(args[0], args[1], args[2], Boolean.parseBoolean(args[3])));
     }
@@ -119,7 +115,7 @@ public final class InvokeDriver implements OperationDriver {
             fault = "a call ended as " + outcome.end() + " (" + outcome.reason() + ")";
         } else if (outcome.resultLength() != PAYLOAD_LENGTH
                 || outcome.result().getLong(outcome.resultOffset()) != operation) {
-            fault = "a call was given another's result";
+            fault = "a call received the wrong result";
         } else {
             listener.onAnswered(operation);
             listener.onFinished(operation);
@@ -131,7 +127,6 @@ public final class InvokeDriver implements OperationDriver {
         client.close();
     }
 
-    /** The payload of the call in one slot. */
     private static final class Payload implements PayloadSource {
         private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[PAYLOAD_LENGTH]);
 

@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /**
- * Measures subjects side by side: starts them all, warms each up, and then gives each a short turn
- * in each mode, round by round. Whoever has no turn stands still. Not thread safe, except {@link
- * #close()}, which a shutdown hook may call.
+ * Benchmarks several systems ({@link Subject}s) side by side. It starts and warms up all of them,
+ * then gives each a short turn per load mode and round while the others are paused. Not
+ * thread-safe, except for {@link #close()}, which a shutdown hook may call.
  */
 public final class LatencyBench implements AutoCloseable {
-    /** Its full window is what rates are taken from. */
+    /** The subject whose peak throughput is the basis for the open-loop rates. */
     private static final String REFERENCE = "echo";
 
     private static final int OPEN_SHARE = 3;
@@ -35,10 +35,11 @@ public final class LatencyBench implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param providers of the subjects, in the order of their turns; the ones that are only needed
-     *     beside others are not among them.
-     * @param context whose directory gets one of each subject below it.
-     * @param progress hears each step as a line.
+     * Prepares a benchmark run.
+     *
+     * @param providers the subjects to measure, in turn order.
+     * @param context the settings; each subject gets a subdirectory of its directory.
+     * @param progress receives a line for each step.
      */
     public LatencyBench(
             final LatencyPlan plan,
@@ -52,11 +53,10 @@ public final class LatencyBench implements AutoCloseable {
     }
 
     /**
-     * Runs everything.
+     * Runs the benchmark.
      *
-     * @param beside makes subjects that others need to have up beside them, by name.
-     * @throws IllegalStateException with one line when a subject failed, lost an operation, or held
-     *     an election.
+     * @param beside providers, by name, for the subjects named by {@link Subject#beside}.
+     * @throws IllegalStateException if a subject failed, lost an operation or held an election.
      */
     public LatencyReport run(final Map<String, SubjectProvider> beside) {
         for (final SubjectProvider provider : providers) {
@@ -91,8 +91,6 @@ public final class LatencyBench implements AutoCloseable {
         settings.put(group.name(), String.join("; ", texts));
     }
 
-    // ---- subjects
-
     private SubjectGroup start(final SubjectProvider provider, final boolean withLoader) {
         progress.accept("starting " + provider.name());
         final Path directory = context.directory().resolve(provider.name());
@@ -112,7 +110,7 @@ public final class LatencyBench implements AutoCloseable {
                         directory);
         all.add(group);
         if (closed) {
-            throw new IllegalStateException("the benchmark is being ended");
+            throw new IllegalStateException("the benchmark is shutting down");
         }
         group.startServers();
         if (withLoader) {
@@ -126,7 +124,7 @@ public final class LatencyBench implements AutoCloseable {
         return all.stream().filter(group -> group.name().equals(name)).findFirst().orElse(null);
     }
 
-    /** What is done while a subject has its turn. */
+    /** The work to do while a subject's processes are unpaused. */
     @FunctionalInterface
     private interface Turn<T> {
         T take();
@@ -149,11 +147,7 @@ public final class LatencyBench implements AutoCloseable {
         }
     }
 
-    // ---- warm-up
-
-    /**
-     * @return operations a second of the reference with a full window.
-     */
+    /** Warms up each subject with a full window, and returns the reference's throughput. */
     private double warmUpWindows() {
         final Load window = Load.window(plan.window(), plan.sliceNs());
         double reference = 0;
@@ -187,7 +181,7 @@ public final class LatencyBench implements AutoCloseable {
     }
 
     private WarmUp warmUp(final SubjectGroup group, final Load load) {
-        // The window and the closed loop have warmed it up for the rates between them.
+        // An open loop needs less warm-up: the window and closed loop have covered both extremes.
         final WarmUp warmUp =
                 new WarmUp(
                         load.mode() == Load.Mode.OPEN
@@ -206,8 +200,6 @@ public final class LatencyBench implements AutoCloseable {
         } while (!warmUp.isDone());
         return warmUp;
     }
-
-    // ---- rounds
 
     private List<ModeResults> measure(final List<Load> loads) {
         final Map<SubjectGroup, List<ModeResults>> results = new LinkedHashMap<>();
@@ -237,13 +229,13 @@ public final class LatencyBench implements AutoCloseable {
         return group.run(load);
     }
 
-    /** Ends every process that was started. A second call does nothing. */
+    /** Stops every process that was started. A second call does nothing. */
     @Override
     public void close() {
         closed = true;
         final List<SubjectGroup> toClose = new ArrayList<>(all);
         all.clear();
-        // Each takes seconds to end in order.
+        // Close in parallel, because each graceful shutdown takes seconds.
         toClose.parallelStream().forEach(CloseHelper::quietClose);
     }
 }

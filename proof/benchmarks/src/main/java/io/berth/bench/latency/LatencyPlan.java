@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long and how often subjects are measured.
+ * The duration and repetitions of a side-by-side benchmark.
  *
- * @param rounds in each, every subject has a turn in every mode; 5 to 1,000.
- * @param sliceNs length of a turn that counts, 20 ms to 60 s.
- * @param runInNs before it, after a subject stood still, not counted; 0 to 10 s.
- * @param longestWarmUpNs of a subject in a mode before the first round, a third of it at a constant
- *     rate; 0 to 10 minutes.
- * @param window operations outstanding in the full window, 64 to 256.
- * @param percents rates of the open loop, in percent of what the reference does with a full window;
- *     1 to 100 each.
+ * @param rounds the number of turns that each subject gets in each mode, 5 to 1,000.
+ * @param sliceNs the measured length of a turn, 20 ms to 60 s.
+ * @param runInNs the unmeasured load before each turn, to recover from the pause; 0 to 10 s.
+ * @param longestWarmUpNs the warm-up limit per subject and mode, 0 to 10 minutes. Open loops use a
+ *     third of it.
+ * @param window the number of outstanding operations in window mode, 64 to 256.
+ * @param percents the open-loop rates, each 1 to 100 percent of the reference's peak throughput.
  */
 public record LatencyPlan(
         int rounds,
@@ -23,15 +22,14 @@ public record LatencyPlan(
         long longestWarmUpNs,
         int window,
         List<Integer> percents) {
-    /** Fewest rounds for which a 90 % interval exists. */
+    /** The minimum number of rounds for a 90 % confidence interval. */
     public static final int LEAST_ROUNDS = 5;
 
-    /** Rounds unless less is asked for. */
+    /** The default number of rounds. */
     public static final int ROUNDS = 20;
 
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Checks the ranges; one line says what is wrong. */
     public LatencyPlan {
         check("rounds", rounds, LEAST_ROUNDS, 1_000);
         check("the length of a turn in ms", sliceNs / MS, 20, 60_000);
@@ -52,7 +50,7 @@ public record LatencyPlan(
         }
     }
 
-    /** The loads of a round, in order, each as long as a turn. */
+    /** Returns the loads of one round, in order. Each lasts one turn. */
     public List<Load> loads(final double referencePerS) {
         final List<Load> loads = new ArrayList<>();
         loads.add(Load.closed(sliceNs));
@@ -63,7 +61,7 @@ public record LatencyPlan(
         return loads;
     }
 
-    /** A rate that is easily said: three digits. */
+    /** Returns a percentage of the reference rate, rounded to three significant digits. */
     static long rate(final double referencePerS, final int percent) {
         final double rate = Math.max(1, referencePerS * percent / 100);
         final double step = Math.pow(10, Math.max(0, Math.floor(Math.log10(rate)) - 2));

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What was found, subject by subject and mode by mode.
+ * The results of a side-by-side benchmark.
  *
- * @param settings of the run and of the subjects, for the reader.
- * @param results in the order of the subjects, then of the modes.
- * @param ratios of subjects measured in the same rounds.
+ * @param settings a readable description of the run and of each subject.
+ * @param results ordered by subject, then by load mode.
+ * @param ratios comparisons of subjects that were measured in the same rounds.
  */
 public record LatencyReport(
         Map<String, String> settings, List<ModeResults> results, List<ModeRatio> ratios) {
@@ -22,7 +22,7 @@ public record LatencyReport(
     private static final String BOOKED = "booked";
     private static final List<String> OWN = List.of(UDP, ECHO, DECISION, INVOKE, BOOKED);
 
-    /** Works out the ratios. */
+    /** Creates a report, and computes the ratios between comparable subjects. */
     static LatencyReport of(final Map<String, String> settings, final List<ModeResults> results) {
         final List<ModeRatio> ratios = new ArrayList<>();
         for (final ModeResults of : results) {
@@ -38,8 +38,8 @@ public record LatencyReport(
     }
 
     /**
-     * A decision with its floor and with every peer, an invocation with a decision, or with the
-     * payload's way if it is booked.
+     * Compares "decision" with "echo" and other systems, "invoke" with "decision", and "booked"
+     * with "udp".
      */
     private static boolean areCompared(final String of, final String to) {
         return of.equals(DECISION) && (to.equals(ECHO) || !OWN.contains(to))
@@ -47,17 +47,16 @@ public record LatencyReport(
                 || of.equals(BOOKED) && to.equals(UDP);
     }
 
-    /** All modes of one subject. */
+    /** Returns one subject's results in all modes. */
     public List<ModeResults> of(final String subject) {
         return results.stream().filter(result -> result.subject().equals(subject)).toList();
     }
 
-    /** One mode of one subject. */
     public Optional<ModeResults> find(final String subject, final Load load) {
         return of(subject).stream().filter(result -> result.load().equals(load)).findFirst();
     }
 
-    /** As JSON has it; low and high are of the ratio of the medians. */
+    /** Returns the JSON report's fields; "low" and "high" are the interval of the p50 ratio. */
     public Map<String, Object> toMap(final String machine) {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("machine", machine);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What ratios should be. A target is met when the median of the rounds meets it. */
+/** The targets for ratios between subjects. The median over the rounds must meet each target. */
 public final class LatencyTargets {
     private static final String DECISION = "decision";
     private static final String ECHO = "echo";
@@ -17,7 +17,7 @@ public final class LatencyTargets {
     private static final double UDP_SHARE = 1.5;
     private static final double LEAST_THROUGHPUT_OF_BOOKED = 0.25;
 
-    /** What is neither a floor nor replicated: no peer at the same durability. */
+    /** The subject without replication. It has no target, because its durability is lower. */
     private static final String UNREPLICATED = "unreplicated";
 
     private static final double MAX_P50_OF_PEER = 0.4;
@@ -27,11 +27,7 @@ public final class LatencyTargets {
 
     private LatencyTargets() {}
 
-    /**
-     * The targets that can be told from what was measured.
-     *
-     * @param fileSyncLevel at which all of it was.
-     */
+    /** Returns the targets that the report has data for, at the run's file sync level. */
     public static List<Target> of(final LatencyReport report, final int fileSyncLevel) {
         final List<Target> targets = new ArrayList<>();
         for (final ModeRatio ratio : report.ratios()) {
@@ -53,7 +49,7 @@ public final class LatencyTargets {
         return targets;
     }
 
-    /** A booked call takes no decision, only a payload's way there and back. */
+    /** Compares a booked call, which needs no placement decision, with a UDP round trip. */
     private static Optional<Target> bookedTarget(final ModeRatio ratio) {
         return switch (ratio.load().mode()) {
             case CLOSED -> Optional.of(most("p50", ratio, ratio.p50(), UDP_SHARE));
@@ -62,7 +58,7 @@ public final class LatencyTargets {
         };
     }
 
-    /** Met against each peer, it is met against the best. */
+    /** Returns the target against one competing system; meeting all implies beating the best. */
     private static Target peerTarget(final ModeRatio ratio, final boolean isSynced) {
         return ratio.load().mode() == Load.Mode.WINDOW
                 ? leastThroughput(
@@ -85,7 +81,7 @@ public final class LatencyTargets {
                 .atLeast(least, name(ratio.of(), ratio.to(), ratio.load(), "operations a second"));
     }
 
-    /** An invocation takes a decision, and a payload's way there and back. */
+    /** Compares an invocation with the sum of a decision and 1.5 UDP round trips. */
     private static Optional<Target> invokeTarget(
             final LatencyReport report, final ModeResults invoke) {
         final Optional<ModeResults> decision = report.find(DECISION, invoke.load());

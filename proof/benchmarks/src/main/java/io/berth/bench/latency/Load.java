@@ -4,33 +4,31 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One command to a loader: how operations come, and for how long.
+ * A command for a load generator: how to send operations, and for how long.
  *
- * @param mode the way they come.
- * @param ratePerS operations a second of an open loop, else 0.
- * @param window operations outstanding of a full window, else 0.
- * @param durationNs for how long new ones are offered.
+ * @param ratePerS the operations per second in an open loop, otherwise 0.
+ * @param window the number of outstanding operations in window mode, otherwise 0.
+ * @param durationNs how long new operations are sent.
  */
 public record Load(Mode mode, long ratePerS, int window, long durationNs) {
     private static final Pattern TEXT =
             Pattern.compile("closed (\\d+)ns|open (\\d+)/s (\\d+)ns|window (\\d+) (\\d+)ns");
 
-    /** How operations come. */
+    /** How the load generator paces operations. */
     public enum Mode {
-        /** The next one when the one before is finished. */
+        /** Closed loop: each operation starts when the previous one has finished. */
         CLOSED,
-        /** At a constant rate, whatever became of those before. */
+        /** Open loop: operations start at a constant rate, regardless of responses. */
         OPEN,
-        /** So that always the same number are outstanding. */
+        /** A constant number of operations is kept outstanding. */
         WINDOW;
 
-        /** As reports have it. */
+        /** Returns the name used in reports. */
         public String label() {
             return name().toLowerCase(java.util.Locale.ROOT);
         }
     }
 
-    /** Checks the ranges. */
     public Load {
         final boolean valid =
                 durationNs > 0
@@ -44,27 +42,24 @@ public record Load(Mode mode, long ratePerS, int window, long durationNs) {
         }
     }
 
-    /** One operation at a time. */
     public static Load closed(final long durationNs) {
         return new Load(Mode.CLOSED, 0, 0, durationNs);
     }
 
-    /** A constant rate. */
     public static Load open(final long ratePerS, final long durationNs) {
         return new Load(Mode.OPEN, ratePerS, 0, durationNs);
     }
 
-    /** A constant number outstanding. */
     public static Load window(final int window, final long durationNs) {
         return new Load(Mode.WINDOW, 0, window, durationNs);
     }
 
-    /** The same for another time. */
+    /** Returns this load with a different duration. */
     public Load lasting(final long otherDurationNs) {
         return new Load(mode, ratePerS, window, otherDurationNs);
     }
 
-    /** As a line that {@link #parse} reads. */
+    /** Formats this load as a line for {@link #parse}. */
     public String format() {
         return switch (mode) {
             case CLOSED -> "closed " + durationNs + "ns";
@@ -73,11 +68,7 @@ public record Load(Mode mode, long ratePerS, int window, long durationNs) {
         };
     }
 
-    /**
-     * Reads what {@link #format} wrote.
-     *
-     * @throws IllegalArgumentException for anything else.
-     */
+    /** Parses the output of {@link #format}; throws for anything else. */
     public static Load parse(final String line) {
         final Matcher matcher = TEXT.matcher(line);
         if (!matcher.matches()) {

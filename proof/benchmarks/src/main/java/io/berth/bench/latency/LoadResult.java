@@ -6,16 +6,15 @@ import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a loader found in one load.
+ * A load generator's measurements for one {@link Load}.
  *
- * @param sent operations offered and taken.
- * @param finishedInTime operations finished before the time was over: what throughput counts.
- * @param unsent operations of an open loop whose time had come and that could not be sent: they are
- *     in the latencies with the time that they had waited at the end, as if answered then.
- * @param elapsedNs from the first moment at which an operation could be offered to the last.
- * @param latencyNs of every operation, in an open loop from the moment at which it was due.
- * @param latenessNs of an open loop: from that moment until the operation was sent; the generator's
- *     own part.
+ * @param sent the operations that the transport accepted.
+ * @param finishedInTime the operations finished within the duration, which count as throughput.
+ * @param unsent the open-loop operations that were due but never sent. Their wait until the end of
+ *     the load is recorded as their latency.
+ * @param elapsedNs the length of the sending phase.
+ * @param latencyNs the latency of every operation; in an open loop, from when it was due.
+ * @param latenessNs in an open loop, the generator's own delay from due time to sending.
  */
 public record LoadResult(
         long sent,
@@ -29,17 +28,16 @@ public record LoadResult(
     private static final int SIGNIFICANT_DIGITS = 3;
     private static final long LONGEST_NS = 3_600_000_000_000L;
 
-    /** A histogram of nanoseconds up to an hour, exact to a thousandth. */
+    /** Returns a histogram of nanoseconds up to one hour, with three significant digits. */
     public static Histogram newHistogram() {
         return new Histogram(1, LONGEST_NS, SIGNIFICANT_DIGITS);
     }
 
-    /** Operations finished a second. */
     public double throughputPerS() {
         return finishedInTime * 1e9 / elapsedNs;
     }
 
-    /** As a line that {@link #parse} reads. */
+    /** Formats this result as a line for {@link #parse}. */
     public String format() {
         return String.join(
                 " ",
@@ -52,11 +50,7 @@ public record LoadResult(
                 encode(latenessNs));
     }
 
-    /**
-     * Reads what {@link #format} wrote.
-     *
-     * @throws IllegalArgumentException for anything else.
-     */
+    /** Parses the output of {@link #format}; throws for anything else. */
     public static LoadResult parse(final String line) {
         final String[] fields = line.split(" ");
         if (fields.length != FIELDS || !fields[0].equals(TAG)) {
@@ -75,18 +69,14 @@ public record LoadResult(
         }
     }
 
-    /** Compressed, as text. */
+    /** Returns the histogram compressed and in base64. */
     static String encode(final Histogram histogram) {
         final ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
         final int length = histogram.encodeIntoCompressedByteBuffer(buffer);
         return Base64.getEncoder().encodeToString(java.util.Arrays.copyOf(buffer.array(), length));
     }
 
-    /**
-     * Reads what {@link #encode} wrote.
-     *
-     * @throws IllegalArgumentException for anything else.
-     */
+    /** Parses the output of {@link #encode}; throws for anything else. */
     static Histogram decode(final String text) {
         try {
             return Histogram.decodeFromCompressedByteBuffer(

@@ -6,8 +6,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The measuring loops. Checks that every operation is answered once and finished once. Single
- * threaded; nothing is allocated while a load runs.
+ * Runs the measurement loops, and checks that each operation gets one response and finishes once.
+ * Single-threaded, and free of allocation while a load runs.
  */
 public final class LoadRunner {
     private static final long DRAIN_LIMIT_NS = TimeUnit.SECONDS.toNanos(20);
@@ -15,8 +15,8 @@ public final class LoadRunner {
             Integer.numberOfTrailingZeros(OperationDriver.MAX_OUTSTANDING);
 
     /**
-     * A socket can't be waited for less than a millisecond. An operation that falls due until an
-     * answer comes is late, which counts in its latency.
+     * The shortest wait for a response, since socket waits have millisecond resolution. An
+     * operation that falls due during the wait is sent late, which counts towards its latency.
      */
     private static final long ANSWER_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(1_100);
 
@@ -54,9 +54,7 @@ public final class LoadRunner {
         this(driver, idle, clock, DRAIN_LIMIT_NS);
     }
 
-    /**
-     * @param drainLimitNs what is open when the time of a load is over is awaited for so long.
-     */
+    /** {@code drainLimitNs} is how long to wait for outstanding operations after a load. */
     LoadRunner(
             final OperationDriver driver,
             final IdleStrategy idle,
@@ -80,17 +78,16 @@ public final class LoadRunner {
         free = most;
     }
 
-    /** Keeps the driver going between loads. */
+    /** Polls the driver between loads, to keep its sessions alive. */
     public void idle() {
         driver.poll(listener);
         failOnFault();
     }
 
     /**
-     * Runs one load until everything it offered is finished.
+     * Runs one load and waits until all its operations have finished.
      *
-     * @throws IllegalStateException with one line when an operation was not answered, or more than
-     *     once, or the driver failed.
+     * @throws IllegalStateException if a response is missing or duplicated, or the driver failed.
      */
     public LoadResult run(final Load load) {
         if (load.window() > operations.length) {
@@ -128,7 +125,7 @@ public final class LoadRunner {
         return 0;
     }
 
-    /** The n-th operation is due n intervals after the start. */
+    /** Sends at a fixed rate, and returns the number of due operations that were never sent. */
     private long runOpen(final long ratePerS, final long startNs) {
         final long durationNs = endNs - startNs;
         long number = 0;
@@ -179,9 +176,7 @@ public final class LoadRunner {
         }
     }
 
-    /**
-     * @return whether the transport took it; else the same operation is offered the next time.
-     */
+    /** Offers an operation. Returns false on back pressure; the next call then retries it. */
     private boolean offer(final long sinceNs) {
         if (!hasPending) {
             final int slot = freeSlots[--free];
@@ -192,7 +187,7 @@ public final class LoadRunner {
             states[slot] = OFFERED;
             startedNs[slot] = sinceNs;
         }
-        // It counts before it is offered: the answer may be told inside.
+        // Count the operation first, because the response may arrive during offer().
         outstanding++;
         sent++;
         if (driver.offer(pending)) {
@@ -204,7 +199,7 @@ public final class LoadRunner {
         return false;
     }
 
-    /** An operation that the transport never took is taken back. */
+    /** Withdraws the operation that the transport has not accepted, if there is one. */
     private void giveUpPending() {
         if (hasPending) {
             hasPending = false;
@@ -220,9 +215,7 @@ public final class LoadRunner {
         }
     }
 
-    /**
-     * A wrong answer is kept for the loop: nothing may be thrown through a transport's callback.
-     */
+    /** Records responses. Errors are saved for the loop, as a transport callback must not throw. */
     private final class Answers implements OperationListener {
         @Override
         public void onAnswered(final long operation) {

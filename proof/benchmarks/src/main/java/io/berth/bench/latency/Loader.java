@@ -13,19 +13,18 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * The process that puts load to a subject: reads a {@link Load} a line from its input, and answers
- * each with a {@link LoadResult}, or with {@code failed} and the reason. The same measuring loops
- * for every subject; what differs is the {@link OperationDriver}. Between loads the driver is
- * polled as well, so that sessions stay alive.
+ * The load generator process. It reads one {@link Load} per input line, and replies with a {@link
+ * LoadResult}, or with {@code failed} and the reason. All subjects share its measurement loops and
+ * differ only in the {@link OperationDriver}, which is also polled between loads.
  */
 public final class Loader {
-    /** Said once, when loads are taken. */
+    /** Printed once, when the load generator is ready for loads. */
     static final String READY = "ready";
 
-    /** Begins a line that says why a load went wrong. */
+    /** The prefix of a line that explains why a load failed. */
     static final String FAILED = "failed ";
 
-    /** Ends the loader. */
+    /** The command that makes the load generator exit. */
     static final String QUIT = "quit";
 
     private static final long BETWEEN_LOADS_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -34,31 +33,26 @@ public final class Loader {
 
     private Loader() {}
 
-    /** Makes the driver of a loader's operations, connected and ready. */
+    /** Creates a connected {@link OperationDriver}. */
     @FunctionalInterface
     public interface DriverFactory {
-        /**
-         * @throws IllegalStateException with one line when it can't be made ready.
-         */
+        /** Returns a ready driver, or throws {@link IllegalStateException}. */
         OperationDriver connect();
     }
 
-    /**
-     * How the thread of a client of Berth waits; every subject's loader waits so, unless it says
-     * otherwise.
-     */
+    /** Returns the idle strategy of Berth's client, the default for all load generators. */
     public static IdleStrategy clientIdleStrategy() {
         return new BackoffIdleStrategy(10, 10, 1_000, 100_000);
     }
 
-    /** Says what went wrong in the transport, beside the answers. */
+    /** Prints a transport error to standard error, separately from the results. */
     static void complain(final Throwable failure) {
         System.err.println("loader: " + reason(failure));
     }
 
-    /** Serves loads until the input ends; the whole of a loader's main method. */
+    /** Runs loads until told to quit, then exits the JVM. Call this from a main method. */
     public static void serve(final DriverFactory factory) {
-        // What libraries print must not come between the answers.
+        // Redirect standard output, so that libraries can't print between the results.
         final PrintStream answers = System.out;
         System.setOut(System.err);
         int code = 0;
@@ -105,7 +99,7 @@ public final class Loader {
         return input.readLine();
     }
 
-    /** The end of a pipe can't be seen without reading from it, which would block. */
+    /** Returns whether the parent has exited. Detecting EOF instead would need a blocking read. */
     private static boolean isAbandoned() {
         return PARENT.isPresent() && !PARENT.get().isAlive();
     }

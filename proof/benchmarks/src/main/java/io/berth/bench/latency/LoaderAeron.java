@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * Media driver and Aeron client of a loader: as those of Berth's client, but for time-outs that
- * bear the pauses of a benchmark.
+ * A load generator's media driver and Aeron client. They are configured like those of Berth's
+ * client, but with timeouts that outlast the benchmark's pauses.
  */
 public final class LoaderAeron implements AutoCloseable {
-    /** A process of a benchmark may stand still for this long. */
+    /** The longest time for which a benchmark process may be paused. */
     public static final long PAUSE_NS = TimeUnit.HOURS.toNanos(1);
 
     private final DriverDirectory driver;
@@ -24,11 +24,7 @@ public final class LoaderAeron implements AutoCloseable {
         this.aeron = aeron;
     }
 
-    /**
-     * Starts both.
-     *
-     * @param ingressEndpoints that will be connected to.
-     */
+    /** Starts a driver and client for connecting to the given ingress endpoints. */
     public static LoaderAeron launch(final String ingressEndpoints) {
         final DriverDirectory driver = DriverDirectory.takeNew("berth-loader-");
         try {
@@ -41,7 +37,7 @@ public final class LoaderAeron implements AutoCloseable {
         }
     }
 
-    /** Time-outs that bear pauses. */
+    /** Extends the driver's timeouts so that they outlast a pause. */
     public static MediaDriver.Context withPauses(final MediaDriver.Context context) {
         return context.imageLivenessTimeoutNs(PAUSE_NS)
                 .clientLivenessTimeoutNs(PAUSE_NS)
@@ -58,7 +54,7 @@ public final class LoaderAeron implements AutoCloseable {
                         .subscriberErrorHandler(io.aeron.RethrowingErrorHandler.INSTANCE));
     }
 
-    /** The client; its conductor is run by whoever polls. */
+    /** Returns the Aeron client, whose conductor the polling thread must run. */
     public Aeron aeron() {
         return aeron;
     }

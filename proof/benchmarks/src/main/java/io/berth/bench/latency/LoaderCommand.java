@@ -3,11 +3,9 @@ package io.berth.bench.latency;
 import java.util.List;
 
 /**
- * What runs a loader: a main class that calls {@link Loader#serve}, in a JVM like the caller's.
+ * The command for a load generator JVM, whose main class must call {@link Loader#serve}.
  *
- * @param mainClass its name.
- * @param arguments of the main class.
- * @param jvmOptions beyond those that every loader has.
+ * @param jvmOptions options in addition to those that all load generators have.
  */
 public record LoaderCommand(String mainClass, List<String> arguments, List<String> jvmOptions) {
     public LoaderCommand {

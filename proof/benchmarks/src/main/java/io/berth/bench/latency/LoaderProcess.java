@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A {@link Loader} in a process of its own, told what to do. Used by one thread. */
+/** Controls a {@link Loader} in a separate process. Not thread-safe. */
 final class LoaderProcess implements AutoCloseable {
     private static final List<String> OPTIONS = List.of("-Xms64m", "-Xmx256m");
     private static final long READY_S = 90;
@@ -36,12 +36,7 @@ final class LoaderProcess implements AutoCloseable {
         commands = new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8);
     }
 
-    /**
-     * Starts it and waits until it takes loads.
-     *
-     * @param directory where its log goes.
-     * @throws IllegalStateException with one line when it does not come to that.
-     */
+    /** Starts the process, logging to {@code directory}; throws unless it becomes ready. */
     static LoaderProcess start(
             final String subject, final Path directory, final LoaderCommand loader) {
         final String name = "the loader of " + subject;
@@ -82,16 +77,12 @@ final class LoaderProcess implements AutoCloseable {
         }
     }
 
-    /** The process, to be stopped and continued. */
+    /** Returns the process handle, for pausing and resuming. */
     ProcessHandle handle() {
         return process.toHandle();
     }
 
-    /**
-     * Runs a load and waits for its end.
-     *
-     * @throws IllegalStateException with one line when something was lost, or the loader failed.
-     */
+    /** Runs a load and waits for its result; throws if the load or the process fails. */
     LoadResult run(final Load load) {
         try {
             commands.write(load.format() + "\n");
@@ -119,9 +110,7 @@ final class LoaderProcess implements AutoCloseable {
                                 : line));
     }
 
-    /**
-     * Reading can't be interrupted: where it takes too long, the process is ended, which ends it.
-     */
+    /** Reads a line. On timeout it kills the process, the only way to unblock the read. */
     private String read(final long seconds) {
         final CompletableFuture<String> line = CompletableFuture.supplyAsync(this::readLine);
         try {
@@ -140,7 +129,7 @@ final class LoaderProcess implements AutoCloseable {
     private String readLine() {
         try {
             final String line = answers.readLine();
-            return line == null ? Loader.FAILED + "has ended; see its log" : line;
+            return line == null ? Loader.FAILED + "has exited; see its log" : line;
         } catch (final IOException ex) {
             return Loader.FAILED + ex.getMessage();
         }
@@ -153,7 +142,7 @@ final class LoaderProcess implements AutoCloseable {
             commands.write(Loader.QUIT + "\n");
             commands.flush();
         } catch (final IOException ignored) {
-            // It has ended already.
+            // The process has already exited.
         }
         try {
             if (!process.waitFor(END_S, TimeUnit.SECONDS)) {

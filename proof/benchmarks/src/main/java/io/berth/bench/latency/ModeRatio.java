@@ -1,14 +1,10 @@
 package io.berth.bench.latency;
 
 /**
- * One subject against another in one mode, round by round.
+ * The per-round ratios of subject {@code of} to subject {@code to} under one load.
  *
- * @param of what is compared.
- * @param to what it is compared with.
- * @param load the mode.
- * @param p50 ratio of the medians.
- * @param p99 ratio of the 99th percentiles.
- * @param throughput ratio of the finished operations a second.
+ * @param p50 the ratio of the median latencies.
+ * @param p99 the ratio of the 99th percentile latencies.
  */
 public record ModeRatio(
         String of, String to, Load load, PairedRatio p50, PairedRatio p99, PairedRatio throughput) {

@@ -6,7 +6,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/** All turns of one subject in one mode. */
+/** The results of all turns (measured runs) of one subject in one load mode. */
 public final class ModeResults {
     private static final double NS_PER_US = 1_000;
     private static final long NS_PER_MS = 1_000_000;
@@ -20,7 +20,7 @@ public final class ModeResults {
     private long finished;
     private long elapsedNs;
 
-    /** One turn, small: as it is, a histogram takes a quarter of a megabyte. */
+    /** One turn's latencies, compressed, because a histogram takes a quarter of a megabyte. */
     private record Interval(long startMs, long endMs, String latencies) {}
 
     ModeResults(final String subject, final Load load) {
@@ -28,7 +28,7 @@ public final class ModeResults {
         this.load = load;
     }
 
-    /** One more turn, which began at a time in milliseconds since 1970. */
+    /** Adds the result of a turn that started at {@code startMs}, in epoch milliseconds. */
     void add(final LoadResult result, final long startMs) {
         turns.add(TurnSample.of(result));
         latencyNs.add(result.latencyNs());
@@ -50,22 +50,22 @@ public final class ModeResults {
         return load;
     }
 
-    /** closed, open-5000, window. */
+    /** Returns the mode's label, such as "closed", "open-5000" or "window". */
     public String label() {
         return load.mode().label() + (load.ratePerS() == 0 ? "" : "-" + load.ratePerS());
     }
 
-    /** Latencies of all turns together. */
+    /** Returns the combined latencies of all turns. */
     public Histogram latencyNs() {
         return latencyNs;
     }
 
-    /** How late the generator itself was, over all turns; empty but for open loops. */
+    /** Returns the load generator's own sending delays in all turns; empty unless open-loop. */
     public Histogram latenessNs() {
         return latenessNs;
     }
 
-    /** The latencies of each turn, with its times and the mode. */
+    /** Returns a latency histogram per turn, with timestamps and the mode as its tag. */
     public Stream<Histogram> intervals() {
         return intervals.stream().map(this::histogram);
     }
@@ -78,22 +78,21 @@ public final class ModeResults {
         return histogram;
     }
 
-    /** Finished operations a second over all turns. */
+    /** Returns the finished operations per second over all turns. */
     public double throughputPerS() {
         return finished * 1e9 / elapsedNs;
     }
 
-    /** Largest share of a turn's operations that could not be sent in time. */
+    /** Returns the largest fraction of due operations that any turn failed to send. */
     public double unsentShare() {
         return turns.stream().mapToDouble(TurnSample::unsentShare).max().orElse(0);
     }
 
-    /** A percentile over all turns, in microseconds. */
+    /** Returns a latency percentile over all turns, in microseconds. */
     public double us(final double percentile) {
         return latencyNs.getValueAtPercentile(percentile) / NS_PER_US;
     }
 
-    /** The highest latency, in microseconds. */
     public double maxUs() {
         return latencyNs.getMaxValue() / NS_PER_US;
     }
@@ -118,15 +117,7 @@ public final class ModeResults {
         return turns.stream().mapToDouble(of).toArray();
     }
 
-    /**
-     * One turn of a subject.
-     *
-     * @param p50Ns median latency.
-     * @param p99Ns 99th percentile.
-     * @param throughputPerS operations finished a second.
-     * @param unsentShare of an open loop: share of the operations due that could not be sent in
-     *     time.
-     */
+    /** One turn's summary. {@code unsentShare} is the fraction of due operations never sent. */
     private record TurnSample(
             double p50Ns, double p99Ns, double throughputPerS, double unsentShare) {
         static TurnSample of(final LoadResult result) {

@@ -3,48 +3,40 @@ package io.berth.bench.latency;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * What is measured of one subject, as the loader sees it: operations are offered, and are answered
- * and finished later. Used by one thread. Everything that belongs to the transport (conductor,
- * keep-alives) is done in {@link #poll}, which is called all the time.
+ * The load generator's interface to a system under test. An operation is offered, then gets a
+ * response, then finishes. Transport upkeep, such as keep-alives, belongs in {@link #poll}, which
+ * is called continuously. Not thread-safe.
  */
 public interface OperationDriver extends AutoCloseable {
-    /** Largest {@link #mostOutstanding}. */
+    /** The upper limit for {@link #mostOutstanding}. */
     int MAX_OUTSTANDING = 1 << 16;
 
-    /**
-     * Operations that may be open at a time, 1 to {@link #MAX_OUTSTANDING}; at least 256 so that a
-     * window can be filled.
-     */
+    /** Returns the limit on outstanding operations. Filling the largest window needs 256. */
     int mostOutstanding();
 
     /**
      * Offers one operation.
      *
-     * @param operation unique in the life of the driver; its {@link #slot} is that of no other open
-     *     operation.
-     * @return false if it is certain that nothing left; the same operation is offered again.
+     * @param operation a unique ID, whose {@link #slot} no other outstanding operation has.
+     * @return false if nothing was sent; the same operation is then offered again.
      */
     boolean offer(long operation);
 
-    /**
-     * Does what there is to do and tells what was answered or finished.
-     *
-     * @return a measure of work done; 0 lets the loader idle.
-     */
+    /** Does pending work and notifies the listener. Returns a work count, or 0 if idle. */
     int poll(OperationListener listener);
 
     /**
-     * Between two turns. One that can waits for its sockets, as a client of Berth does.
+     * Idles between polls. Drivers that can should block on their sockets, like Berth's client.
      *
-     * @param polling how the others wait.
-     * @param work what the turn did; with more than 0 there is no wait.
-     * @param longestNs the loader has something to do then.
+     * @param polling the idle strategy for drivers that can't block.
+     * @param work the last poll's work count; if it is positive, there is no wait.
+     * @param longestNs the maximum time to wait.
      */
     default void idle(final IdleStrategy polling, final int work, final long longestNs) {
         polling.idle(work);
     }
 
-    /** 0 to {@link #mostOutstanding} - 1: an index for tables of what is open. */
+    /** Returns the operation's table index, from 0 to {@link #mostOutstanding} - 1. */
     static int slot(final long operation) {
         return (int) (operation & MAX_OUTSTANDING - 1);
     }

@@ -1,17 +1,13 @@
 package io.berth.bench.latency;
 
-/** Hears what becomes of operations. */
+/** Receives the progress of benchmark operations. */
 public interface OperationListener {
-    /**
-     * The answer that the caller waits for is here: its latency ends. Exactly once for each
-     * operation.
-     */
+    /** Called once per operation when its response arrives, which ends its measured latency. */
     void onAnswered(long operation);
 
     /**
-     * All that belongs to the operation is done, and its slot is free again: exactly once, with the
-     * answer or after it. Where an operation has a second half (a decision: Completed), this is the
-     * end of that.
+     * Called once per operation, after {@link #onAnswered}, when its slot is free again. For a
+     * decision, this is when the worker's Completed has been acknowledged.
      */
     void onFinished(long operation);
 }

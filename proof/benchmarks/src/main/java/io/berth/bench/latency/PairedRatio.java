@@ -6,29 +6,22 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * The ratio of two things measured in the same rounds: the median of the rounds' ratios with an
- * interval that has the true median in it with at least 90 % confidence.
+ * The ratio of two quantities measured in the same rounds: the median of the per-round ratios, with
+ * a confidence interval of at least 90 %.
  *
  * <p>The interval is that of the sign test: from the k-th lowest to the k-th highest ratio, with
- * the largest k for which a binomial count of n fair coins is below k with at most 5 % (W. J.
- * Conover, Practical Nonparametric Statistics, "Confidence interval for a quantile"). Exact, and
- * nothing is assumed of how ratios are distributed, but that rounds do not depend on one another.
- *
- * @param median of the rounds' ratios.
- * @param low lower end of the interval.
- * @param high upper end.
+ * the largest k for which P(Binomial(n, 0.5) &lt; k) is at most 5 % (W. J. Conover, Practical
+ * Nonparametric Statistics, "Confidence interval for a quantile"). It is exact, and assumes only
+ * that the rounds are independent.
  */
 public record PairedRatio(double median, double low, double high) {
-    /** Method and confidence, for reports. */
+    /** A description of the statistical method, for reports. */
     public static final String METHOD =
             "median of the rounds' ratios, 90 % interval of the sign test (order statistics)";
 
     private static final double TAIL = 0.05;
 
-    /**
-     * @param of of each round.
-     * @param to of the same rounds; at least {@value LatencyPlan#LEAST_ROUNDS}.
-     */
+    /** Divides two per-round series of at least {@value LatencyPlan#LEAST_ROUNDS} values. */
     public static PairedRatio of(final double[] of, final double[] to) {
         if (of.length != to.length || of.length < LatencyPlan.LEAST_ROUNDS) {
             throw new IllegalArgumentException(of.length + " and " + to.length + " rounds");
@@ -36,39 +29,36 @@ public record PairedRatio(double median, double low, double high) {
         return of(IntStream.range(0, of.length).mapToDouble(i -> of[i] / to[i]));
     }
 
-    /**
-     * @param rounds one figure of each, a ratio or not.
-     */
+    /** Returns the median and interval of one value per round, which need not be a ratio. */
     public static PairedRatio of(final DoubleStream rounds) {
         final double[] ratios = rounds.sorted().toArray();
         final int rank = rank(ratios.length);
         return new PairedRatio(median(ratios), ratios[rank - 1], ratios[ratios.length - rank]);
     }
 
-    /** The median with its interval. */
+    /** Formats the median with its confidence interval. */
     public String text() {
         return String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", median, low, high);
     }
 
-    /** A target that is met when the median is not above the bound. */
+    /** Returns a target that is met if the median is at most {@code bound}. */
     public Target atMost(final double bound, final String name) {
         return new Target(
                 name, String.format(Locale.ROOT, "at most %.2f", bound), text(), median <= bound);
     }
 
-    /** A target that is met when the median is not below the bound. */
+    /** Returns a target that is met if the median is at least {@code bound}. */
     public Target atLeast(final double bound, final String name) {
         return new Target(
                 name, String.format(Locale.ROOT, "at least %.2f", bound), text(), median >= bound);
     }
 
-    /** Of a sorted array. */
     private static double median(final double[] sorted) {
         final int middle = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
     }
 
-    /** The largest k with P(count of n fair coins is below k) at most 5 %; 0: there is none. */
+    /** Returns the largest k for which P(Binomial(n, 0.5) is below k) is at most 5 %, or 0. */
     static int rank(final int n) {
         double probability = Math.pow(0.5, n);
         double sum = probability;

@@ -5,17 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Signals to several processes at once, so that none goes on long before the others. */
+/** Signals several processes with one command, so they pause and resume almost simultaneously. */
 final class Signals {
     private static final long LIMIT_S = 5;
 
     private Signals() {}
 
-    /**
-     * Sends a signal to those that live, in order.
-     *
-     * @param signal as kill(1) names it.
-     */
+    /** Sends a signal, named as in kill(1), to the live processes in order. */
     static void send(final String signal, final List<ProcessHandle> processes) {
         final List<String> command = new ArrayList<>(List.of("kill", "-" + signal));
         processes.stream()

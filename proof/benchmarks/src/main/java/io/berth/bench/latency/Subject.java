@@ -4,55 +4,41 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One of the things that are measured side by side: servers in processes of their own, and one
- * loader that puts operations to them. While other subjects have their turn, all of its processes
- * are stopped (SIGSTOP), so they must bear a pause of minutes: no time-out of theirs may end a
- * session or begin an election meanwhile. Used by one thread; {@link #close()} also by a shutdown
- * hook.
+ * A system under test in the side-by-side benchmark: server processes and one load generator. While
+ * other subjects are measured, its processes are paused with SIGSTOP, so a pause of minutes must
+ * not close a session or start an election. Not thread-safe, except for {@link #close()}.
  */
 public interface Subject extends AutoCloseable {
-    /** As it is given to {@code --only}: lower case, short. */
+    /** Returns the short lower-case name that {@code --only} accepts. */
     String name();
 
-    /**
-     * What an acknowledged operation survives, in a few words; those of two subjects are equal
-     * where they may be compared.
-     */
+    /** Describes an acknowledged operation's durability. Comparable subjects return equal texts. */
     String durability();
 
-    /** What it was set up with, for the reader: key to value, in order. */
+    /** Returns the configuration to show in the report, in display order. */
     Map<String, String> settings();
 
-    /**
-     * Starts the servers and returns when they serve.
-     *
-     * @throws IllegalStateException with one line when they don't.
-     */
+    /** Starts the servers and waits until they are ready; throws if they fail to start. */
     void start();
 
-    /** The processes that serve, without the loader. */
+    /** Returns the server processes, excluding the load generator. */
     List<ProcessHandle> servers();
 
-    /** What starts the loader, once the servers serve. */
+    /** Returns the load generator's command. Call this after {@link #start}. */
     LoaderCommand loader();
 
     /**
-     * The subject whose servers have to be up while this one is measured, empty for none: the floor
-     * of a path is measured beside the idle processes that it is the floor of.
+     * Returns the name of a subject whose servers run idle during this one's turns, or an empty
+     * string. A baseline thus has the same background load as the system it is compared with.
      */
     default String beside() {
         return "";
     }
 
-    /**
-     * Looks whether the servers did only what was asked of them, with all of them running: no
-     * election, no lost session, nothing dropped.
-     *
-     * @throws IllegalStateException with one line that says what went wrong.
-     */
+    /** Throws if there was an election, a lost session or a drop. The servers must be unpaused. */
     void check();
 
-    /** Ends the servers, stopped or not, and removes what they left. Throws nothing. */
+    /** Stops the servers, even paused ones, and removes their files. Never throws. */
     @Override
     void close();
 }

@@ -4,16 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A subject with its loader: all its processes run, or all are stopped. */
+/** A subject's servers and load generator, which are paused and resumed together. */
 final class SubjectGroup implements AutoCloseable {
     private final Subject subject;
     private final Path directory;
     private LoaderProcess loader;
     private volatile boolean closed;
 
-    /**
-     * @param directory of the loader's log.
-     */
+    /** {@code directory} receives the load generator's log. */
     SubjectGroup(final Subject subject, final Path directory) {
         this.subject = subject;
         this.directory = directory;
@@ -27,22 +25,21 @@ final class SubjectGroup implements AutoCloseable {
         return subject.name();
     }
 
-    /** Starts the servers. */
     void startServers() {
         subject.start();
     }
 
-    /** Starts the loader, once the servers run. */
+    /** Starts the load generator. The servers must be running. */
     void startLoader() {
         loader = LoaderProcess.start(name(), directory, subject.loader());
     }
 
-    /** Runs a load; the group must not be stopped. */
+    /** Runs a load. The group must not be paused. */
     LoadResult run(final Load load) {
         return loader.run(load);
     }
 
-    /** Stops the loader first: nothing is asked of servers that stand still. */
+    /** Pauses all processes, the load generator first so it sends nothing to paused servers. */
     void stop() {
         final List<ProcessHandle> processes = new ArrayList<>();
         if (loader != null) {
@@ -52,7 +49,7 @@ final class SubjectGroup implements AutoCloseable {
         Signals.send("STOP", processes);
     }
 
-    /** Lets all of them go on, servers first. */
+    /** Resumes all processes, the servers first. */
     void goOn() {
         final List<ProcessHandle> processes = new ArrayList<>(subject.servers());
         if (loader != null) {
@@ -62,7 +59,7 @@ final class SubjectGroup implements AutoCloseable {
         Signals.send("CONT", processes);
     }
 
-    /** Lets the servers alone go on, for another subject. */
+    /** Resumes only the servers, as background load during another subject's turn. */
     void goOnServers() {
         failIfEnded(subject.servers());
         Signals.send("CONT", subject.servers());
@@ -71,7 +68,7 @@ final class SubjectGroup implements AutoCloseable {
     private void failIfEnded(final List<ProcessHandle> processes) {
         if (!closed && !processes.stream().allMatch(ProcessHandle::isAlive)) {
             throw new IllegalStateException(
-                    "a process of " + name() + " has ended by itself; its log is in " + directory);
+                    "a process of " + name() + " exited unexpectedly; its log is in " + directory);
         }
     }
 

@@ -13,8 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * A server of a subject, or any other process of it: started with its own log file, ended
- * gracefully where it does so in time. Not thread safe, except {@link #close()}.
+ * A child process of a benchmarked system, with its own log file. Not thread-safe, except for
+ * {@link #close()}.
  */
 public final class SubjectProcess implements AutoCloseable {
     private static final Path SET_SID = Path.of("/usr/bin/setsid");
@@ -32,12 +32,11 @@ public final class SubjectProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a class in a JVM like the caller's: same Java, same class path, serial collector. Its
-     * optimising compiler is on, as in production.
+     * Starts a JVM with this JVM's class path, the serial collector and the optimising compiler.
      *
-     * @param name of the process, and of its log file in the directory.
-     * @param directory where it works.
-     * @param jvmOptions beyond those: the heap, for one.
+     * @param name the name of the process and of its log file.
+     * @param directory the working directory, which also holds the log.
+     * @param jvmOptions additional options, such as the heap size.
      */
     public static SubjectProcess java(
             final String name,
@@ -48,7 +47,7 @@ public final class SubjectProcess implements AutoCloseable {
         return start(name, directory, javaCommand(jvmOptions, mainClass, arguments));
     }
 
-    /** The command line of such a JVM. */
+    /** Returns the command line that {@link #java} runs. */
     static List<String> javaCommand(
             final List<String> jvmOptions, final String mainClass, final List<String> arguments) {
         final List<String> options =
@@ -62,7 +61,7 @@ public final class SubjectProcess implements AutoCloseable {
         return BenchJvm.command(options, mainClass, arguments);
     }
 
-    /** Starts any program. */
+    /** Starts a command, and logs its output to {@code name}.log in the directory. */
     public static SubjectProcess start(
             final String name, final Path directory, final List<String> command) {
         try {
@@ -81,7 +80,7 @@ public final class SubjectProcess implements AutoCloseable {
         }
     }
 
-    /** A session of its own: Ctrl-C reaches only the command, which ends the rest in order. */
+    /** Uses setsid, so that Ctrl-C reaches only the parent, which stops its children in order. */
     static ProcessBuilder builder(final Path directory, final List<String> command) {
         final List<String> whole = new ArrayList<>();
         if (Files.isExecutable(SET_SID)) {
@@ -93,21 +92,16 @@ public final class SubjectProcess implements AutoCloseable {
         return builder;
     }
 
-    /** For {@link Subject#servers()}. */
     public ProcessHandle handle() {
         return process.toHandle();
     }
 
-    /** Whether it lives, stopped or not. */
+    /** Returns whether the process exists, even if it is paused. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /**
-     * Waits until a condition holds.
-     *
-     * @throws IllegalStateException with one line when it does not in time, or the process ends.
-     */
+    /** Waits until the condition holds; throws on timeout or if the process exits. */
     public void await(final String what, final int seconds, final BooleanSupplier condition) {
         final long limitNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!condition.getAsBoolean()) {
@@ -122,12 +116,12 @@ public final class SubjectProcess implements AutoCloseable {
         }
     }
 
-    /** Waits until a line of its log contains a text; as {@link #await}. */
+    /** Waits, like {@link #await}, until a line of the process's log contains the text. */
     public void awaitLine(final String text, final int seconds) {
         await("'" + text + "'", seconds, () -> lines().stream().anyMatch(l -> l.contains(text)));
     }
 
-    /** What it has said. */
+    /** Returns the process's output so far. */
     public List<String> lines() {
         try {
             return Files.readAllLines(log);
@@ -136,16 +130,16 @@ public final class SubjectProcess implements AutoCloseable {
         }
     }
 
-    /** The last that it said. */
+    /** Returns the last non-blank line of the process's output. */
     public String lastLine() {
         final List<String> lines = lines().stream().filter(line -> !line.isBlank()).toList();
-        return lines.isEmpty() ? "it said nothing" : lines.get(lines.size() - 1).strip();
+        return lines.isEmpty() ? "no output" : lines.get(lines.size() - 1).strip();
     }
 
-    /** Asks it to end, and ends it by force when it does not. */
+    /** Sends SIGTERM, and kills the process if it does not exit in time. */
     @Override
     public void close() {
-        // Asked first, so that it finds the request when it goes on.
+        // Send SIGTERM before SIGCONT, so that a paused process handles it as soon as it resumes.
         process.destroy();
         Signals.send("CONT", List.of(process.toHandle()));
         try {

@@ -2,21 +2,18 @@ package io.berth.bench.latency;
 
 import java.util.Optional;
 
-/**
- * Makes a {@link Subject}. Those of other modules are found with {@link java.util.ServiceLoader}.
- */
+/** Creates a {@link Subject}. {@link java.util.ServiceLoader} finds those in other modules. */
 public interface SubjectProvider {
-    /** Name of the subject. */
     String name();
 
-    /** One line for the list of subjects. */
+    /** Returns a one-line description for the list of subjects. */
     String about();
 
-    /** Why it can't be measured on this machine; empty where it can. */
+    /** Returns why the subject can't run on this machine, or empty if it can. */
     default Optional<String> missing() {
         return Optional.empty();
     }
 
-    /** Makes the subject; starts nothing. */
+    /** Creates the subject without starting it. */
     Subject create(SubjectContext context);
 }

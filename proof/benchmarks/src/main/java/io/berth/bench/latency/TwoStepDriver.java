@@ -7,9 +7,9 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Operations of two halves, as a decision has them: a client asks and is answered, which is what it
- * waits for; then a worker says that the run has ended, and is acknowledged. One session of the
- * client and one of each worker, all on the loader's thread.
+ * The base class for two-step operations such as decisions. First the client gets a response, which
+ * ends the measured latency; then a worker reports completion and is acknowledged. The client's and
+ * workers' sessions all run on the load generator's thread.
  */
 abstract class TwoStepDriver implements OperationDriver {
     private final BalancerLink client;
@@ -23,9 +23,7 @@ abstract class TwoStepDriver implements OperationDriver {
     private IntArrayList holders;
     private String fault;
 
-    /**
-     * @param transport closed after the sessions.
-     */
+    /** {@code transport} is closed after the sessions. */
     TwoStepDriver(
             final BalancerLink client,
             final List<BalancerLink> workers,
@@ -78,17 +76,17 @@ abstract class TwoStepDriver implements OperationDriver {
         return batches + keepWorker(worker, queue, nowNs);
     }
 
-    /** Operations of the client's session: offers one message of the first half. */
+    /** Offers a message on the client's session. */
     final boolean offerOfClient(final DirectBuffer buffer, final int length) {
         return client.offer(buffer, 0, length);
     }
 
-    /** Offers one message of a worker. */
+    /** Offers a message on a worker's session. */
     final boolean offerOfWorker(final int worker, final DirectBuffer buffer, final int length) {
         return workers.get(worker).offer(buffer, 0, length);
     }
 
-    /** The first half of an operation is over; the worker has its completion to tell. */
+    /** Records the client's response, and queues the operation's completion for the worker. */
     final void answered(final long operation, final int worker) {
         listener.onAnswered(operation);
         if (held == null) {
@@ -99,13 +97,13 @@ abstract class TwoStepDriver implements OperationDriver {
         }
     }
 
-    /** From now on no completion is told, until {@link #release()}. */
+    /** Holds back all completions until {@link #release()}. */
     final void hold() {
         held = new LongArrayList();
         holders = new IntArrayList();
     }
 
-    /** Tells what was held. */
+    /** Queues the completions that were held back. */
     final void release() {
         final LongArrayList operations = held;
         held = null;
@@ -115,17 +113,17 @@ abstract class TwoStepDriver implements OperationDriver {
         holders = null;
     }
 
-    /** A worker has something else to tell, negative. */
+    /** Queues a worker event other than a completion. {@code item} must be negative. */
     final void tell(final int worker, final long item) {
         completions[worker].add(item);
     }
 
-    /** All that a worker told up to this number has been applied. */
+    /** Finishes the operations whose events the balancer has acknowledged, up to {@code number}. */
     final void acknowledged(final int worker, final long number) {
         final CompletionQueue queue = completions[worker];
         final long first = queue.firstUnacknowledged();
         if (!queue.acknowledge(number, System.nanoTime())) {
-            fault("worker " + worker + " got an acknowledgement of what there is not");
+            fault("worker " + worker + " got an acknowledgement for an unknown event");
             return;
         }
         for (long i = first; i <= number; i++) {
@@ -140,7 +138,7 @@ abstract class TwoStepDriver implements OperationDriver {
         return completions.length;
     }
 
-    /** Ends the load with this line, once the callback is over. */
+    /** Records an error, which fails the load after the current callback has returned. */
     final void fault(final String line) {
         if (fault == null) {
             fault = line;
@@ -151,23 +149,15 @@ abstract class TwoStepDriver implements OperationDriver {
 
     abstract void onWorkerMessage(int worker, DirectBuffer buffer, int offset, int length);
 
-    /**
-     * Sends the next {@code count} items of a queue in one message.
-     *
-     * @return false if it did not leave.
-     */
+    /** Sends the next {@code count} queued events in one message; returns false if not sent. */
     abstract boolean sendBatch(int worker, CompletionQueue queue, int count);
 
-    /**
-     * Called all the time: what a worker says when it has nothing to tell.
-     *
-     * @return a measure of work done.
-     */
+    /** Lets a worker send heartbeats. Called on every poll; returns a work count. */
     int keepWorker(final int worker, final CompletionQueue queue, final long nowNs) {
         return 0;
     }
 
-    /** Called all the time: what the client says again when it gets no answers. */
+    /** Lets the client resend requests that had no response. Called on every poll. */
     void keepClient(final long nowNs) {}
 
     @Override

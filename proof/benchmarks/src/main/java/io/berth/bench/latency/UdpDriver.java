@@ -13,15 +13,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The floor of the payload's path: a message over Aeron to another process and back. */
+/** The baseline for sending payloads: a round trip over Aeron UDP to another process. */
 public final class UdpDriver implements OperationDriver {
-    /** Stream of the pings. */
     static final int PING_STREAM = 1;
 
-    /** Stream of the pongs. */
     static final int PONG_STREAM = 2;
 
-    /** Bytes of either: a payload with its placement, or a result with its header. */
+    /** The bytes in a ping or pong, modelled on a payload or result with its headers. */
     public static final int MESSAGE_LENGTH = 256;
 
     private static final int FRAGMENTS = 10;
@@ -49,8 +47,8 @@ public final class UdpDriver implements OperationDriver {
     /**
      * Connects to a {@link UdpResponder}.
      *
-     * @param ping where the responder listens, {@code ip:port}.
-     * @param pong where it answers to.
+     * @param ping the responder's {@code ip:port}.
+     * @param pong the {@code ip:port} to which it responds.
      */
     public static UdpDriver connect(final String ping, final String pong) {
         final UdpDriver driver =
@@ -62,13 +60,13 @@ public final class UdpDriver implements OperationDriver {
             LockSupport.parkNanos(LOOK_NS);
             if (System.nanoTime() - limitNs >= 0) {
                 driver.close();
-                throw new IllegalStateException("the responder is not reached");
+                throw new IllegalStateException("cannot reach the UDP responder");
             }
         }
         return driver;
     }
 
-    /** Arguments: where the responder listens, where it answers to. */
+    /** Takes the responder's address and the address for its responses as arguments. */
     public static void main(final String[] args) {
         Loader.serve(() -> connect(args[0], args[1]));
     }

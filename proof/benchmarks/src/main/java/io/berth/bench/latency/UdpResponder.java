@@ -17,8 +17,8 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The other side of {@link UdpDriver}, set up as a worker is: driver, client and answers on one
- * thread, which waits as a worker's does. Arguments: where to listen, where to answer to.
+ * The echo server for {@link UdpDriver}. Like a worker, it runs the media driver and responds on
+ * one thread. Arguments: the address to listen on and the address to respond to.
  */
 public final class UdpResponder {
     private static final int TERM_LENGTH = 1 << 20;

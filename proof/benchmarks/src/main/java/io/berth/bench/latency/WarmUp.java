@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 
-/** Decides when a subject is warm: when the medians of its last turns are about the same. */
+/** Decides that a subject is warmed up once its recent median latencies are stable. */
 final class WarmUp {
     private static final int TURNS = 4;
     private static final double STEADY = 1.10;
@@ -15,14 +15,12 @@ final class WarmUp {
     private final Deque<Double> throughputs = new ArrayDeque<>();
     private long spentNs;
 
-    /**
-     * @param longestNs it is over then, steady or not.
-     */
+    /** The warm-up ends after {@code longestNs} even if the latency is not stable. */
     WarmUp(final long longestNs) {
         this.longestNs = longestNs;
     }
 
-    /** One more turn. */
+    /** Records the result of a warm-up turn. */
     void add(final LoadResult result) {
         spentNs += result.elapsedNs();
         keep(p50s, result.latencyNs().getValueAtPercentile(50));
@@ -36,7 +34,7 @@ final class WarmUp {
         }
     }
 
-    /** Whether the last four medians are within a tenth of one another. */
+    /** Returns whether the last four median latencies are within 10 % of one another. */
     boolean isSteady() {
         return p50s.size() == TURNS
                 && p50s.stream().mapToDouble(p50 -> p50).max().orElseThrow()
@@ -47,13 +45,13 @@ final class WarmUp {
         return isSteady() || spentNs >= longestNs;
     }
 
-    /** Median of the last turns. */
+    /** Returns the median throughput of the last four turns. */
     double throughputPerS() {
         final double[] sorted = throughputs.stream().mapToDouble(value -> value).sorted().toArray();
         return sorted[sorted.length / 2];
     }
 
-    /** How long it took, and whether it became steady. */
+    /** Describes how long the warm-up took and whether the latency stabilised. */
     String describe() {
         return String.format(
                 Locale.ROOT, "%.1f s%s", spentNs / NS_PER_S, isSteady() ? "" : " (not steady)");

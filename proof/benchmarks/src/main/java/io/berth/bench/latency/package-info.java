@@ -1,5 +1,5 @@
 /**
- * The side-by-side latency harness: subjects, each with servers and a loader in processes of their
- * own, measured in short rounds in turn.
+ * The side-by-side latency benchmark. Systems under test ("subjects"), each with its own server and
+ * load generator processes, take short turns at being measured.
  */
 package io.berth.bench.latency;

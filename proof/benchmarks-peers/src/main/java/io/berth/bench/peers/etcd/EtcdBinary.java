@@ -9,15 +9,13 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The etcd that is installed. */
+/** Locates and queries the installed etcd executable. */
 final class EtcdBinary {
     private static final long ANSWER_LIMIT_S = 10;
 
     private EtcdBinary() {}
 
-    /**
-     * @return where it is, empty where it is not installed.
-     */
+    /** Returns the path of etcd on the PATH, or empty if it is not installed. */
     static Optional<Path> find() {
         final String path = System.getenv("PATH");
         return Arrays.stream((path == null ? "" : path).split(File.pathSeparator))
@@ -27,14 +25,12 @@ final class EtcdBinary {
                 .findFirst();
     }
 
-    /**
-     * @return its first line, as {@code etcd Version: 3.4.23}.
-     */
+    /** Returns the first line of the version output, such as {@code etcd Version: 3.4.23}. */
     static String version(final Path binary) {
         return run(binary, "--version").lines().findFirst().orElse("etcd of unknown version");
     }
 
-    /** Whether it can be told not to sync; not every version has it, and not each says so. */
+    /** Tries {@code --unsafe-no-fsync}, which not all etcd versions support or document. */
     static boolean canSkipSync(final Path binary) {
         return run(binary, "--unsafe-no-fsync", "--version").startsWith("etcd Version");
     }

@@ -9,11 +9,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Decisions in etcd as operations: the grant is the answer, the transaction of the completion is
- * sent at once after it, and ends the operation.
+ * Runs placement decisions against etcd. The grant transaction is an operation's response; the
+ * completion transaction is sent immediately afterwards and finishes the operation.
  */
 final class EtcdDriver implements OperationDriver {
-    /** Sandboxes, and so the most that can be placed at a time. */
+    /** The number of sandboxes, which is also the limit on concurrent placements. */
     static final int SANDBOXES = 512;
 
     private static final int MAX_OUTSTANDING = SANDBOXES;
@@ -39,7 +39,7 @@ final class EtcdDriver implements OperationDriver {
 
     @Override
     public boolean offer(final long operation) {
-        // An invocation id of 0 means idle.
+        // Add 1, because an invocation ID of 0 marks a sandbox as idle.
         placement.grant(operation + 1, new Grant(operation));
         return true;
     }
@@ -72,7 +72,7 @@ final class EtcdDriver implements OperationDriver {
 
     private void tell(final Event event) {
         if (!events.offer(event)) {
-            failure.compareAndSet(null, "more answers than operations");
+            failure.compareAndSet(null, "received more responses than there are operations");
         }
     }
 

@@ -8,22 +8,20 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 
-/** Puts decisions to etcd. */
+/** The load generator process that sends placement decisions to etcd. */
 public final class EtcdLoader {
     private static final int WINDOW = 4 << 20;
 
     private EtcdLoader() {}
 
-    /**
-     * @param args port of the leader, connections to it.
-     */
+    /** Takes the leader's port and the number of connections as arguments. */
     public static void main(final String[] args) {
         final int port = Integer.parseInt(args[0]);
         final int connections = Integer.parseInt(args[1]);
         Loader.serve(() -> new EtcdDriver(channels(port, connections)));
     }
 
-    /** Connections to the leader, which share one thread; answers are handled on it. */
+    /** Opens connections to the leader. They share one thread, which also handles responses. */
     static ManagedChannel[] channels(final int port, final int count) {
         final EventLoopGroup group =
                 new EpollEventLoopGroup(1, new DefaultThreadFactory("etcd-client", true));

@@ -11,28 +11,22 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Asks the members of a group how they are. Used by one thread. */
+/** Queries the status of the members of an etcd cluster. Not thread-safe. */
 final class EtcdMembers {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long CALL_LIMIT_S = 5;
 
     private final int[] ports;
 
-    /** Who leads. */
+    /** The leader's member index and Raft term. */
     record Leader(int index, long term) {}
 
-    /**
-     * @param ports for clients, of each member.
-     */
+    /** {@code ports} holds the client port of each member. */
     EtcdMembers(final int[] ports) {
         this.ports = ports.clone();
     }
 
-    /**
-     * Waits until one leads and all know it.
-     *
-     * @throws IllegalStateException with one line when that takes too long.
-     */
+    /** Waits until all members agree on a leader; throws on timeout. */
     Leader awaitLeader(final long limitNs) {
         final long endNs = System.nanoTime() + limitNs;
         while (true) {
@@ -41,15 +35,13 @@ final class EtcdMembers {
                 return leader;
             }
             if (System.nanoTime() - endNs > 0) {
-                throw new IllegalStateException("etcd elects no leader");
+                throw new IllegalStateException("etcd did not elect a leader in time");
             }
             LockSupport.parkNanos(POLL_NS);
         }
     }
 
-    /**
-     * @return null while there is none, or not all agree.
-     */
+    /** Returns the leader, or null if there is none or the members disagree. */
     Leader leader() {
         Leader leader = null;
         long agreed = 0;
@@ -69,11 +61,7 @@ final class EtcdMembers {
         return leader;
     }
 
-    /**
-     * Compares the contents of all members at the revision that all have reached.
-     *
-     * @throws IllegalStateException with one line where they differ.
-     */
+    /** Throws if the members' contents differ at the latest revision that all have reached. */
     void checkEqual() {
         long revision = Long.MAX_VALUE;
         for (int i = 0; i < ports.length; i++) {

@@ -19,12 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The placement of one function's warm sandboxes, kept in etcd: a balancer remembers each key with
- * the revision at which it saw it, and grants the sandbox used last with one transaction that
- * compares that revision. Where another balancer was first, the transaction brings the newer value
- * back, and another sandbox is tried. The token of a grant is the revision that it was compared
- * with: it grows with each grant of a sandbox. Limits, queues and leases, which Berth decides in
- * the same entry, are left out: they would need more keys in the transaction. Safe from any thread.
+ * Places calls on one function's warm sandboxes, with the state kept in etcd. Thread-safe.
+ *
+ * <p>The balancer caches each key with its revision, and grants the most recently used sandbox in
+ * one compare-and-swap transaction. If another balancer was faster, the transaction returns the
+ * newer value and another sandbox is tried. A grant's token is the compared revision, so it
+ * increases with each grant of a sandbox. Limits, queues and leases, which Berth handles in the
+ * same log entry, are omitted: they would need more keys in the transaction.
  */
 final class EtcdPlacement {
     /** A sandbox as this balancer last saw it. */
@@ -43,20 +44,18 @@ final class EtcdPlacement {
             return number;
         }
 
-        /**
-         * @return token of the current grant.
-         */
+        /** Returns the token of the current grant. */
         long token() {
             return value.token();
         }
     }
 
-    /** Told how a transaction went, on a thread of gRPC. */
+    /** Receives the outcome of a transaction, on a gRPC thread. */
     interface Outcome {
-        /** The sandbox is granted, or freed. */
+        /** Called when the sandbox has been granted or freed. */
         void onDone(Sandbox sandbox);
 
-        /** No sandbox is idle as far as this balancer knows. */
+        /** Called when this balancer knows of no idle sandbox. */
         void onNoneIdle();
 
         void onFailed(Throwable failure);
@@ -68,10 +67,7 @@ final class EtcdPlacement {
     private int turn;
     private long conflicts;
 
-    /**
-     * @param channels to the leader; used in turn.
-     * @param count sandboxes, numbered from 0.
-     */
+    /** Manages {@code count} sandboxes, using the channels to the leader round-robin. */
     EtcdPlacement(final Channel[] channels, final int count) {
         this.channels = channels.clone();
         sandboxes = new Sandbox[count];
@@ -80,7 +76,7 @@ final class EtcdPlacement {
         }
     }
 
-    /** Makes every sandbox idle that no balancer has made yet, and reads those that are there. */
+    /** Creates the missing sandbox keys as idle, and reads those that already exist. */
     void load() {
         for (final Sandbox sandbox : sandboxes) {
             final SandboxValue fresh =
@@ -103,9 +99,7 @@ final class EtcdPlacement {
         }
     }
 
-    /**
-     * @return grants that another balancer had made first.
-     */
+    /** Returns the number of grants that lost a race against another balancer. */
     synchronized long conflicts() {
         return conflicts;
     }
@@ -126,7 +120,7 @@ final class EtcdPlacement {
                 wanted,
                 outcome,
                 () -> {
-                    // Somebody else has it, or had it since.
+                    // Another balancer has changed this sandbox since it was read.
                     synchronized (this) {
                         conflicts++;
                         if (sandbox.value.isIdle()) {
@@ -137,7 +131,7 @@ final class EtcdPlacement {
                 });
     }
 
-    /** The invocation on a sandbox has ended: only its holder frees it. */
+    /** Frees a sandbox after its invocation. Only the holder of the grant may do this. */
     void complete(final Sandbox sandbox, final Outcome outcome) {
         send(
                 sandbox,
@@ -164,7 +158,9 @@ final class EtcdPlacement {
                 () ->
                         outcome.onFailed(
                                 new IllegalStateException(
-                                        "sandbox " + sandbox.number + " was freed by another")));
+                                        "sandbox "
+                                                + sandbox.number
+                                                + " was changed by another balancer")));
     }
 
     private void send(
@@ -213,7 +209,9 @@ final class EtcdPlacement {
         sandbox.revision = found.getModRevision();
     }
 
-    /** Puts the value if the key is as it was at the revision, else reads it. */
+    /**
+     * Builds a transaction that writes the key if it is still at the revision, or else reads it.
+     */
     private static TxnRequest put(
             final Sandbox sandbox, final long revision, final ByteString value) {
         return TxnRequest.newBuilder()
@@ -235,7 +233,7 @@ final class EtcdPlacement {
                 .build();
     }
 
-    /** Every sandbox, busy or idle, as this balancer last saw it. */
+    /** Returns every sandbox, busy or idle, as this balancer last saw it. */
     List<Sandbox> sandboxes() {
         return new ArrayList<>(List.of(sandboxes));
     }

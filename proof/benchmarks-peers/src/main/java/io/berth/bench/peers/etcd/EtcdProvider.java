@@ -5,7 +5,7 @@ import io.berth.bench.latency.SubjectContext;
 import io.berth.bench.latency.SubjectProvider;
 import java.util.Optional;
 
-/** Offers placement in etcd to the harness, where etcd is installed. */
+/** Registers the etcd-based placement with the benchmark harness, if etcd is installed. */
 public final class EtcdProvider implements SubjectProvider {
     @Override
     public String name() {

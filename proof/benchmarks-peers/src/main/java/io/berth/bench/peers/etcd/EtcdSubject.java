@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Three members of etcd, the loader with its leader. */
+/** A three-member etcd cluster under test. The load generator connects to its leader. */
 final class EtcdSubject implements Subject {
     static final String NAME = "etcd";
 
@@ -23,14 +23,14 @@ final class EtcdSubject implements Subject {
     private static final int CONNECTIONS = 2;
     private static final long START_LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** Terms are counted in heartbeats that a member has seen pass: a stopped one sees none. */
+    /** etcd counts timeouts in heartbeat ticks, so pausing its members causes no election. */
     private static final List<String> TIMINGS =
             List.of("--heartbeat-interval=500", "--election-timeout=5000");
 
     /**
-     * Room for every revision of a benchmark; the default is 2 GiB. A transaction that compares
-     * copies what its member has not yet committed to its database, so that is committed more often
-     * than usual: a tenth more decisions a second, a third more with sync.
+     * Raises the 2 GiB default quota to hold every revision of a benchmark, and commits to the
+     * backend more often, because each compare copies the uncommitted writes. That yields a tenth
+     * more decisions per second, or a third more with fsync.
      */
     private static final List<String> SIZES =
             List.of(
@@ -126,7 +126,7 @@ final class EtcdSubject implements Subject {
 
     private static void checkAlive(final SubjectProcess member) {
         if (!member.isAlive()) {
-            throw new IllegalStateException("a member of etcd has ended: " + member.lastLine());
+            throw new IllegalStateException("an etcd member has exited: " + member.lastLine());
         }
     }
 

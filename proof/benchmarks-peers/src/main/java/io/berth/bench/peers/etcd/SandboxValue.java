@@ -5,13 +5,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What is kept of a sandbox under its key: whether it is busy, for which invocation, by which
- * token, and where it runs. As long as what a placement of Berth carries.
+ * The value stored in etcd for a sandbox. It is about as large as a Berth placement.
  *
- * @param invocationId 0: idle.
- * @param token of the last grant.
- * @param worker id of its worker.
- * @param endpoint of its worker.
+ * @param invocationId the running invocation, or 0 if the sandbox is idle.
+ * @param token the token of the last grant.
+ * @param worker the ID of the sandbox's worker.
  */
 record SandboxValue(long invocationId, long token, long worker, String endpoint) {
     private static final int FIXED_LENGTH = 3 * Long.BYTES;

@@ -1,4 +1,2 @@
-/**
- * Placement kept in etcd, one transaction for each decision, as a home-grown balancer writes it.
- */
+/** Placement state in etcd, one transaction per decision, as in a home-grown balancer. */
 package io.berth.bench.peers.etcd;

@@ -4,16 +4,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a peer is started with.
+ * The command line arguments of a JRaft peer.
  *
- * @param index which of the peers it is; the first leads.
- * @param peers address and port of each.
- * @param frontPort where clients of the leader come.
- * @param isSynced whether an entry is on disk before it is acknowledged to the group.
- * @param directory of its log.
- * @param keys that certify placements.
- * @param aeronDirectory of the leader's media driver.
- * @param markFile where the leader is asked for a digest mark.
+ * @param index this peer's index in {@code peers}; peer 0 becomes the leader.
+ * @param peers the address and port of each peer.
+ * @param frontPort the port on which the leader accepts clients.
+ * @param isSynced whether an entry is synced to disk before it is acknowledged.
+ * @param directory the directory of the peer's Raft log.
+ * @param keys the file with the keys that sign placements.
+ * @param aeronDirectory the directory of the leader's media driver.
+ * @param markFile the file whose creation asks the leader to have all state digests reported.
  */
 record JraftArguments(
         int index,
@@ -29,7 +29,7 @@ record JraftArguments(
         return index == 0;
     }
 
-    /** As a command line that {@link #parse} reads. */
+    /** Returns the arguments in the form that {@link #parse} reads. */
     List<String> format() {
         return List.of(
                 Integer.toString(index),

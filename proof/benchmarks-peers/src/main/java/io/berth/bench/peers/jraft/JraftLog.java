@@ -13,8 +13,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Proposes entries to the group. JRaft keeps the buffer of an entry, so each has one of its own; an
- * entry that is committed is answered when it is applied, one that is not is a fault.
+ * Proposes entries to the JRaft group. Each entry gets a new buffer, because JRaft retains it.
+ * Responses are sent when an entry is applied; a failed commit is reported as a fault.
  */
 final class JraftLog implements EntryLog {
     private final Node node;

@@ -4,7 +4,7 @@ import io.berth.bench.latency.Subject;
 import io.berth.bench.latency.SubjectContext;
 import io.berth.bench.latency.SubjectProvider;
 
-/** Offers the state machine behind JRaft to the harness. */
+/** Registers Berth's state machine on JRaft with the benchmark harness. */
 public final class JraftProvider implements SubjectProvider {
     @Override
     public String name() {

@@ -22,8 +22,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * One of three peers. The first one asks for leadership at once and opens the front; after that
- * nobody begins an election for as long as a group may be stopped while others are measured.
+ * One of three JRaft peers. Peer 0 starts an election immediately and then serves clients. Later
+ * election timeouts are long enough for the group to be paused while other systems are measured.
  */
 public final class JraftServer {
     private static final String GROUP = "berth";
@@ -38,9 +38,7 @@ public final class JraftServer {
         this.arguments = arguments;
     }
 
-    /**
-     * @param args see {@link JraftArguments}.
-     */
+    /** Takes {@link JraftArguments}. */
     public static void main(final String[] args) {
         final JraftArguments arguments = JraftArguments.parse(args);
         final JraftServer server = new JraftServer(arguments);
@@ -52,7 +50,7 @@ public final class JraftServer {
         try (ServerConsole console = new ServerConsole(System.out, mark, server::mark)) {
             code = server.runGuarded(console);
         }
-        // JRaft leaves threads behind.
+        // Exit explicitly, because JRaft leaves threads running.
         System.exit(code);
     }
 
@@ -142,7 +140,7 @@ public final class JraftServer {
         return options;
     }
 
-    /** RPCs that were on their way when the group was stopped are not given up. */
+    /** Extends the RPC timeout, so that RPCs in flight survive a pause of the group. */
     private static void patient(final RpcOptions options) {
         options.setRpcDefaultTimeout(PATIENCE_MS);
     }
@@ -155,7 +153,7 @@ public final class JraftServer {
         options.setMaxReplicatorInflightMsgs(256);
         options.setApplyBatch(128);
         options.setDisruptorBufferSize(16 * 1024);
-        // Counts every write of the log storage, for nobody.
+        // The statistics would count every log write, and nothing reads them.
         options.setOpenStatistics(false);
         return options;
     }

@@ -18,8 +18,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Hands committed entries to the replica. Followers have no front: they encode no answers and keep
- * no timers, as in Berth. On JRaft's applying thread.
+ * Applies committed entries to the replica, on JRaft's apply thread. As in Berth, followers encode
+ * no responses and keep no timers.
  */
 final class JraftStateMachine extends StateMachineAdapter
         implements EgressSessions, HeartReplica.Host {
@@ -34,14 +34,12 @@ final class JraftStateMachine extends StateMachineAdapter
         heart = new HeartReplica(this, certifier, this, reports);
     }
 
-    /**
-     * @return completed with the term when this peer begins to lead.
-     */
+    /** Returns a future that completes with the term when this peer becomes the leader. */
     CompletableFuture<Long> leadership() {
         return leadership;
     }
 
-    /** From here on answers are sent and timers kept. */
+    /** Starts sending responses and scheduling timers through {@code sessions}. */
     void serve(final SessionFront sessions) {
         front = sessions;
     }
@@ -73,7 +71,7 @@ final class JraftStateMachine extends StateMachineAdapter
 
     @Override
     public void onLeaderStop(final Status status) {
-        reports.accept(ServerReport.FAULT + "leads no longer: " + status);
+        reports.accept(ServerReport.FAULT + "lost leadership: " + status);
     }
 
     @Override

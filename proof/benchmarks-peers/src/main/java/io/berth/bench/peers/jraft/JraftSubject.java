@@ -14,13 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Three peers of JRaft, each in a process of its own. */
+/** Three JRaft peers under test, each in a separate process. */
 final class JraftSubject implements Subject {
     static final String NAME = "jraft";
 
     private static final int PEERS = 3;
 
-    /** What JRaft's serialiser needs beyond what Aeron does. */
+    /** The JDK packages that JRaft's serialiser needs opened, in addition to Aeron's. */
     private static final List<String> OPENS =
             List.of("java.lang", "java.util", "java.util.concurrent", "java.io", "java.math");
 
@@ -30,7 +30,7 @@ final class JraftSubject implements Subject {
                     "-Xmx512m",
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                     "-Dsofa.middleware.log.disable=true",
-                    // A stopped group must find its connections as it left them.
+                    // Keep connections open while the group's processes are paused.
                     "-Dbolt.tcp.heartbeat.switch=false",
                     "-Dbolt.tcp.server.idle.interval=3600000");
 

@@ -1,2 +1,2 @@
-/** The state machine of Berth behind SOFAJRaft: three peers, the leader with an Aeron front. */
+/** Berth's state machine on SOFAJRaft: three peers, whose leader serves clients over Aeron. */
 package io.berth.bench.peers.jraft;

@@ -8,20 +8,18 @@ import io.berth.bench.latency.OperationDriver;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts the decisions that Berth is measured with to the leader behind a {@link SessionFront}. */
+/** The load generator that sends Berth's decision workload to a {@link SessionFront}. */
 public final class DecisionLoader {
     private DecisionLoader() {}
 
-    /**
-     * @param args port of the front, number of workers.
-     */
+    /** Takes the leader's port and the number of workers as arguments. */
     public static void main(final String[] args) {
         final int port = Integer.parseInt(args[0]);
         final int workers = Integer.parseInt(args[1]);
         Loader.serve(() -> connect(port, workers));
     }
 
-    /** A driver with sessions of its own. */
+    /** Opens one client session and one session per worker, and returns a driver for them. */
     public static OperationDriver connect(final int port, final int workers) {
         final LoaderAeron aeron = LoaderAeron.launch("0=127.0.0.1:" + port);
         try {

@@ -2,15 +2,10 @@ package io.berth.bench.peers.replica;
 
 import org.agrona.DirectBuffer;
 
-/** Where the leader's front puts what it receives; in order, each with the time of the leader. */
+/** The log to which the leader appends the messages it receives, in order and timestamped. */
 @FunctionalInterface
 public interface EntryLog {
-    /**
-     * Proposes one entry.
-     *
-     * @param kind as {@link LogEntry} has it.
-     * @param message the bytes of a message; else of length 0.
-     */
+    /** Proposes an entry of a {@link LogEntry} kind. {@code length} is 0 if it has no message. */
     void append(
             long timestampNs, long subject, int kind, DirectBuffer message, int offset, int length);
 }

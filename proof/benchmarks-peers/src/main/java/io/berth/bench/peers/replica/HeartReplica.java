@@ -12,14 +12,13 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * The state machine with the decoders, encoders and certificates of a node of Berth, fed with the
- * entries of any log. What it answers goes to the sessions at once where this replica leads. Used
- * by one thread, the one that applies.
+ * Berth's state machine, with a node's codecs and placement signing, fed from any log. On the
+ * leader, responses go straight to the sessions. Use it only on the thread that applies entries.
  */
 public final class HeartReplica {
-    /** What the state machine asks of whatever keeps its log; heard on every replica. */
+    /** The state machine's requests to the log implementation. Called on every replica. */
     public interface Host {
-        /** One timer at a time: a later call replaces the one before (rule 8). */
+        /** Schedules the only timer, replacing any previous one (rule 8). */
         void onTimer(long timerId, long dueNs);
 
         void onCloseSession(long sessionId);
@@ -31,11 +30,7 @@ public final class HeartReplica {
     private final EntryEffects effects = new EntryEffects();
     private final Host host;
 
-    /**
-     * @param sessions where answers go.
-     * @param certifier certifies placements, as on a node.
-     * @param reports takes one line for each fault and each digest mark; must not throw.
-     */
+    /** {@code reports} receives a line for each fault and state digest, and must not throw. */
     public HeartReplica(
             final EgressSessions sessions,
             final PlacementCertifier certifier,
@@ -48,7 +43,7 @@ public final class HeartReplica {
         ingress = new IngressAdapter(machine, publisher, events);
     }
 
-    /** Applies one entry as {@link LogEntry} has it. */
+    /** Applies one entry in the format of {@link LogEntry}. */
     public void apply(final DirectBuffer buffer, final int offset, final int length) {
         final long timestampNs = LogEntry.timestampNs(buffer, offset);
         final long subject = LogEntry.subject(buffer, offset);
@@ -70,7 +65,7 @@ public final class HeartReplica {
                 publisher.onNewTerm(subject);
                 machine.newTerm(timestampNs, subject);
             }
-            default -> throw new IllegalStateException("an entry of no kind in the log");
+            default -> throw new IllegalStateException("a log entry has an unknown kind");
         }
         settle(timestampNs);
     }
@@ -84,9 +79,7 @@ public final class HeartReplica {
         }
     }
 
-    /**
-     * @return whether the cell has its settings.
-     */
+    /** Returns whether the cluster's settings have been initialised. */
     public boolean isInitialised() {
         return machine.initialised();
     }
@@ -94,7 +87,7 @@ public final class HeartReplica {
     private record Events(Consumer<String> reports) implements ServiceEvents {
         @Override
         public void onUndecodable() {
-            reports.accept(ServerReport.FAULT + "an entry that does not decode");
+            reports.accept(ServerReport.FAULT + "a log entry could not be decoded");
         }
 
         @Override

@@ -5,23 +5,22 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * An entry of a log that is not Aeron Cluster's, which brings these by itself: when it was
- * proposed, of which session, and what it is. The message follows as its sender encoded it.
+ * The entry format for logs other than Aeron Cluster's. A header holds the timestamp, session and
+ * kind, which Aeron Cluster would supply. The message follows as its sender encoded it.
  */
 public final class LogEntry {
-    /** Bytes before the message. */
     public static final int HEADER_LENGTH = 24;
 
-    /** A message of a session. */
+    /** The kind of entry that carries a message from a session. */
     public static final int MESSAGE = 1;
 
-    /** A session is gone. */
+    /** The kind of entry that reports a closed session. */
     public static final int SESSION_CLOSED = 2;
 
-    /** A timer of the state machine; in the place of the session its id. */
+    /** The kind of entry for an expired timer; the session field holds the timer ID. */
     public static final int TIMER = 3;
 
-    /** A leader begins; in the place of the session the term. */
+    /** The kind of entry that starts a leadership term; the session field holds the term. */
     public static final int NEW_TERM = 4;
 
     private static final int TIMESTAMP = 0;
@@ -34,8 +33,8 @@ public final class LogEntry {
     /**
      * Writes the header.
      *
-     * @param timestampNs as the leader's clock has it when it proposes.
-     * @param subject session id, timer id or term.
+     * @param timestampNs the leader's time when it proposes the entry.
+     * @param subject the session ID, timer ID or term.
      */
     public static void encodeHeader(
             final MutableDirectBuffer buffer,

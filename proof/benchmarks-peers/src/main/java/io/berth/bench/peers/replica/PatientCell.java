@@ -3,7 +3,7 @@ package io.berth.bench.peers.replica;
 import io.berth.placement.state.CellSettings;
 import java.util.concurrent.TimeUnit;
 
-/** Settings of the cell as {@code berth bench} gives them to Berth: nothing expires in a pause. */
+/** Cluster settings as in {@code berth bench}, with timeouts that outlast a paused process. */
 final class PatientCell {
     private static final long CLIENT_GRACE_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long WORKER_GRACE_NS = TimeUnit.MINUTES.toNanos(20);

@@ -12,9 +12,8 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * A media driver and a client of it, both run by the thread that calls {@link #invoke()}. Nothing
- * of it times out while the whole process is stopped for minutes; else it is set up as every driver
- * of Berth. Used by one thread.
+ * A media driver and its Aeron client, both run by the thread that calls {@link #invoke()}. They
+ * are configured like Berth's, but survive a process pause of several minutes. Not thread-safe.
  */
 public final class PatientDriver implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(30);
@@ -32,12 +31,7 @@ public final class PatientDriver implements AutoCloseable {
         clientInvoker = aeron.conductorAgentInvoker();
     }
 
-    /**
-     * Starts both.
-     *
-     * @param directory deleted at the start and at the end.
-     * @param errors told of what goes wrong in either.
-     */
+    /** Starts the driver and client. {@code directory} is deleted at launch and on close. */
     public static PatientDriver launch(final Path directory, final ErrorHandler errors) {
         final DriverDirectory taken =
                 DriverDirectory.take("the driver's directory", directory, "another process");
@@ -75,12 +69,12 @@ public final class PatientDriver implements AutoCloseable {
         return aeron;
     }
 
-    /** One turn of driver and client. */
+    /** Runs one duty cycle of the driver and the client. */
     public int invoke() {
         return driverInvoker.invoke() + clientInvoker.invoke();
     }
 
-    /** One turn of the driver alone: what a thread does while a publication pushes back. */
+    /** Runs one duty cycle of only the driver, for use while a publication is back pressured. */
     public int invokeDriver() {
         return driverInvoker.invoke();
     }

@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What the subjects with a {@link HeartReplica} in their servers have in common: a key file, the
- * loader, and the look at whether all replicas have the same state and no server had a fault.
+ * Helpers for benchmarked systems that run a {@link HeartReplica}: the key file, the load
+ * generator, and the check that all replicas have equal state and reported no fault.
  */
 public final class ReplicaGroup {
-    /** Workers whose sandboxes are decided about. */
+    /** The number of workers that the load generator simulates. */
     public static final int WORKERS = 2;
 
     private static final int START_LIMIT_S = 40;
@@ -28,7 +28,7 @@ public final class ReplicaGroup {
 
     private ReplicaGroup() {}
 
-    /** Writes keys for the workers of the loader. */
+    /** Writes a key file for the simulated workers and returns its path. */
     public static Path writeKeys(final Path directory) {
         final List<KeyFile.Entry> entries = new ArrayList<>();
         for (int i = 0; i < WORKERS; i++) {
@@ -41,17 +41,17 @@ public final class ReplicaGroup {
         return file;
     }
 
-    /** Waits until the leader serves. */
+    /** Waits until the leader accepts clients. */
     public static void awaitServing(final SubjectProcess leader) {
         leader.awaitLine(ServerReport.SERVING, START_LIMIT_S);
     }
 
-    /** Waits until a peer has joined. */
+    /** Waits until a peer has joined its group. */
     public static void awaitStarted(final SubjectProcess peer) {
         peer.awaitLine(ServerReport.STARTED, START_LIMIT_S);
     }
 
-    /** What puts decisions to a front. */
+    /** Returns the command for a load generator that connects to the given port. */
     public static LoaderCommand loader(final int frontPort) {
         return new LoaderCommand(
                 DecisionLoader.class.getName(),
@@ -60,11 +60,10 @@ public final class ReplicaGroup {
     }
 
     /**
-     * Has all replicas report their digests at one place of the log.
+     * Makes all replicas report their state digests at one log position, and returns that report.
      *
-     * @param group the first is the leader.
-     * @return the line of that place, the same of all.
-     * @throws IllegalStateException with one line at a fault, or where a replica has another state.
+     * @param group the servers, of which the first is the leader.
+     * @throws IllegalStateException if a server reported a fault or the digests differ.
      */
     public static String check(final PeerGroup group) {
         final List<SubjectProcess> servers = group.servers();
@@ -72,7 +71,8 @@ public final class ReplicaGroup {
         final int before = digests(servers.get(0)).size();
         final long endNs = System.nanoTime() + MARK_LIMIT_NS;
         while (true) {
-            // What tells followers that an entry is committed is the next one.
+            // Repeat the request: followers learn that an entry is committed only from the next
+            // entry.
             requestMark(group);
             LockSupport.parkNanos(POLL_NS);
             servers.forEach(ReplicaGroup::checkFaults);
@@ -80,12 +80,13 @@ public final class ReplicaGroup {
                 return same(servers, before);
             }
             if (System.nanoTime() - endNs > 0) {
-                throw new IllegalStateException("a replica does not come to the mark in the log");
+                throw new IllegalStateException(
+                        "a replica did not report its state digest in time");
             }
         }
     }
 
-    /** Where the leader looks for a request. */
+    /** Returns the file whose creation asks the leader to have the state digests reported. */
     public static Path markFile(final PeerGroup group) {
         return group.memory().resolve("mark");
     }
@@ -94,7 +95,7 @@ public final class ReplicaGroup {
         try {
             Files.writeString(markFile(group), "");
         } catch (final IOException ex) {
-            throw new IllegalStateException("no mark can be asked for: " + ex.getMessage(), ex);
+            throw new IllegalStateException("cannot request state digests: " + ex.getMessage(), ex);
         }
     }
 
@@ -102,7 +103,7 @@ public final class ReplicaGroup {
         final String wanted = digests(servers.get(0)).get(index);
         for (final SubjectProcess server : servers) {
             if (!digests(server).get(index).equals(wanted)) {
-                throw new IllegalStateException("a replica has another state than the leader");
+                throw new IllegalStateException("a replica's state differs from the leader's");
             }
         }
         return wanted;

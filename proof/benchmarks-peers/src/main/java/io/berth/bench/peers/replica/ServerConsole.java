@@ -12,8 +12,8 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * What a server has to do with the process that started it: lines out, a file that asks for a
- * digest mark, and its end, when it is asked to or its starter is gone.
+ * A server's link to its parent process. It prints reports, watches for a file that requests state
+ * digests, and stops the server on a shutdown signal or when the parent exits.
  */
 public final class ServerConsole implements AutoCloseable {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -27,9 +27,7 @@ public final class ServerConsole implements AutoCloseable {
     private volatile boolean isRunning = true;
 
     /**
-     * @param out takes the lines.
-     * @param markFile where a file is made to ask for a mark; it is removed when it is seen.
-     * @param onMark called on a thread of the console.
+     * Whenever {@code markFile} appears, a background thread deletes it and runs {@code onMark}.
      */
     public ServerConsole(final PrintStream out, final Path markFile, final Runnable onMark) {
         this.out = out;
@@ -41,13 +39,12 @@ public final class ServerConsole implements AutoCloseable {
         watch.start();
     }
 
-    /** How a server waits: as a node of Berth does in its profile for small machines. */
+    /** Returns the idle strategy that a Berth node uses in its profile for small machines. */
     public static IdleStrategy idleStrategy() {
         return new BackoffIdleStrategy(
                 1, 5, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MICROSECONDS.toNanos(100));
     }
 
-    /** Prints one line. */
     public void report(final String line) {
         out.println(line);
     }
@@ -79,7 +76,7 @@ public final class ServerConsole implements AutoCloseable {
         }
     }
 
-    /** Everything of the server is closed. */
+    /** Signals that the server has closed its resources, so that the JVM may exit. */
     @Override
     public void close() {
         isRunning = false;

@@ -2,23 +2,23 @@ package io.berth.bench.peers.replica;
 
 import java.util.Locale;
 
-/** The lines that a server prints for the process that started it. */
+/** The lines that a server prints for its parent process. */
 public final class ServerReport {
-    /** Said once, when clients may come: by the leader only. */
+    /** Printed once by the leader, when it accepts clients. */
     public static final String SERVING = "serving";
 
-    /** Said once, when the process has joined its group. */
+    /** Printed once, when the process has joined its group. */
     public static final String STARTED = "started";
 
-    /** Begins a line that says what must not happen while it is measured. */
+    /** The prefix of a line that reports an error which invalidates the measurement. */
     public static final String FAULT = "fault: ";
 
-    /** Begins the digests at a mark in the log. */
+    /** The prefix of a line with the state digests at a marked log position. */
     public static final String DIGEST = "digest ";
 
     private ServerReport() {}
 
-    /** The digests at a mark: equal lines on all replicas mean equal states (rule 37). */
+    /** Formats the digests. Equal lines on all replicas mean equal states (rule 37). */
     static String digest(
             final long entries, final long rollingDigest, final long structuralDigest) {
         return String.format(

@@ -3,18 +3,18 @@ package io.berth.bench.peers.replica;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** How a session begins: the peer names the channel of its answers until the leader agrees. */
+/** The session handshake: a peer repeats its response channel until the leader confirms. */
 final class SessionFrames {
-    /** Stream of what peers send to the leader. */
+    /** The Aeron stream ID for messages to the leader. */
     static final int INGRESS_STREAM = 7001;
 
-    /** Stream of what the leader sends to a peer. */
+    /** The Aeron stream ID for messages from the leader. */
     static final int EGRESS_STREAM = 7002;
 
-    /** Terms as clients of Berth have them towards its cluster. */
+    /** The term length that Berth's clients use for their cluster channels. */
     static final String TERM_LENGTH = "|term-length=128k";
 
-    // No message of the protocol begins so: its schema id would be another.
+    // Marks a handshake frame. No protocol message starts this way, as the schema ID differs.
     private static final long OPEN = 0x6e65_704f_6874_7242L;
 
     private SessionFrames() {}

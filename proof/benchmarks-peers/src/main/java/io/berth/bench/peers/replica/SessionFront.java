@@ -20,10 +20,9 @@ import org.agrona.concurrent.SystemEpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What clients and workers see of a leader: sessions over Aeron UDP. Their messages, the end of a
- * session, and due timers are put into the log, stamped with this process' clock. The agent's
- * thread runs the media driver as well; answers may come from another thread, the one that applies
- * entries.
+ * The leader's endpoint for client and worker sessions over Aeron UDP. It appends their messages,
+ * session closes and expired timers to the log, with this process's time. The agent's thread also
+ * runs the media driver; responses may come from a separate thread that applies entries.
  */
 public final class SessionFront implements Agent, EgressSessions, HeartReplica.Host {
     private static final int FRAGMENT_LIMIT = 64;
@@ -44,17 +43,18 @@ public final class SessionFront implements Agent, EgressSessions, HeartReplica.H
     private final Subscription ingress;
     private final Int2ObjectHashMap<Session> byImage = new Int2ObjectHashMap<>();
     private final UnsafeBuffer opened = new UnsafeBuffer(new byte[Long.BYTES]);
-    // By session id; replaced as a whole when a session comes or goes.
+    // Response publications by session ID. The array is copied when a session opens.
     private volatile Publication[] egress = new Publication[1];
     private volatile Timer timer;
     private volatile boolean markWanted;
     private boolean closed;
 
     /**
-     * @param port on which peers come.
-     * @param isAppliedHere whether the agent's own thread applies entries: it then has to run the
-     *     driver while an answer is pushed back.
-     * @param reports takes one line for what must not happen; must not throw.
+     * Listens for sessions on {@code port}.
+     *
+     * @param isAppliedHere whether the agent's thread also applies entries, and must therefore run
+     *     the driver while a response is back pressured.
+     * @param reports receives a line for each fault; must not throw.
      */
     public SessionFront(
             final PatientDriver driver,
@@ -92,7 +92,7 @@ public final class SessionFront implements Agent, EgressSessions, HeartReplica.H
         return work;
     }
 
-    /** Begins a term: the first entries of a leader. Called by the agent's thread. */
+    /** Appends a new leader's first entries. Call this on the agent's thread. */
     public void begin(final long term) {
         put(term, LogEntry.NEW_TERM, NOTHING, 0, 0);
         final UnsafeBuffer message = new UnsafeBuffer(new byte[OWN_MESSAGE_LENGTH]);
@@ -100,7 +100,7 @@ public final class SessionFront implements Agent, EgressSessions, HeartReplica.H
         put(NOBODY, LogEntry.MESSAGE, message, 0, length);
     }
 
-    /** Has every replica report its digests at one place of the log. Safe from any thread. */
+    /** Makes every replica report its state digests at one log position. Thread-safe. */
     public void requestMark() {
         markWanted = true;
     }
@@ -134,7 +134,7 @@ public final class SessionFront implements Agent, EgressSessions, HeartReplica.H
                 session = open(SessionFrames.channel(buffer, offset));
                 byImage.put(header.sessionId(), session);
             }
-            // Not heard yet: the peer asks again.
+            // If this offer fails, the peer repeats its handshake.
             session.egress.offer(opened);
         } else if (session != null) {
             put(session.id, LogEntry.MESSAGE, buffer, offset, length);
@@ -183,7 +183,7 @@ public final class SessionFront implements Agent, EgressSessions, HeartReplica.H
             }
             whilePushedBack.run();
         }
-        reports.accept(ServerReport.FAULT + "session " + sessionId + " takes no answers");
+        reports.accept(ServerReport.FAULT + "session " + sessionId + " stayed back pressured");
         return Outbox.GONE;
     }
 
@@ -194,7 +194,8 @@ public final class SessionFront implements Agent, EgressSessions, HeartReplica.H
 
     @Override
     public void onCloseSession(final long sessionId) {
-        reports.accept(ServerReport.FAULT + "session " + sessionId + " was closed by the state");
+        reports.accept(
+                ServerReport.FAULT + "session " + sessionId + " was closed by the state machine");
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** A peer's session with a {@link SessionFront}. Used by one thread. */
+/** A client's or worker's session with a {@link SessionFront}. Not thread-safe. */
 public final class SessionLink implements BalancerLink {
     private static final int FRAGMENT_LIMIT = 64;
     private static final int ASK_EVERY = 1_000;
@@ -28,12 +28,7 @@ public final class SessionLink implements BalancerLink {
     private MessageListener listener = (buffer, offset, length) -> {};
     private boolean isOpen;
 
-    /**
-     * Opens a session.
-     *
-     * @param aeron whose conductor is run by whoever polls.
-     * @throws IllegalStateException with one line when nobody answers.
-     */
+    /** Opens a session, or throws on timeout. The polling thread runs the Aeron conductor. */
     public SessionLink(final Aeron aeron, final int port) {
         conductor = aeron.conductorAgentInvoker();
         egress =
@@ -53,7 +48,7 @@ public final class SessionLink implements BalancerLink {
         for (int turn = 0; !isOpen; turn++) {
             if (System.nanoTime() - endNs > 0) {
                 close();
-                throw new IllegalStateException("nobody answers on port " + port);
+                throw new IllegalStateException("no response on port " + port);
             }
             final String resolved = length == 0 ? egress.tryResolveChannelEndpointPort() : null;
             if (resolved != null) {

@@ -1,5 +1,5 @@
 /**
- * The state machine of Berth outside its cluster: entries of any log applied to it, and an Aeron
- * front for its clients and workers.
+ * Runs Berth's state machine outside Aeron Cluster: it applies entries from any log, and serves
+ * clients and workers over plain Aeron.
  */
 package io.berth.bench.peers.replica;

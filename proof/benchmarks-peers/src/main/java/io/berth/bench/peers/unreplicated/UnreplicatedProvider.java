@@ -4,7 +4,7 @@ import io.berth.bench.latency.Subject;
 import io.berth.bench.latency.SubjectContext;
 import io.berth.bench.latency.SubjectProvider;
 
-/** Offers the state machine without replication to the harness. */
+/** Registers the unreplicated state machine with the benchmark harness. */
 public final class UnreplicatedProvider implements SubjectProvider {
     @Override
     public String name() {

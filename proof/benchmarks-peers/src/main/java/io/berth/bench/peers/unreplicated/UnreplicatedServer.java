@@ -15,10 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * The state machine in one process, its entries applied as they come: what there is before
- * replication. One thread does everything.
- */
+/** The baseline without replication: one thread applies entries to the state machine on arrival. */
 public final class UnreplicatedServer implements EntryLog {
     private static final int LONGEST_ENTRY = 64 * 1024;
 
@@ -28,9 +25,7 @@ public final class UnreplicatedServer implements EntryLog {
 
     private UnreplicatedServer() {}
 
-    /**
-     * @param args port of the front, key file, directory of the media driver, mark file.
-     */
+    /** Takes the port, key file, media driver directory and digest request file as arguments. */
     public static void main(final String[] args) {
         final UnreplicatedServer server = new UnreplicatedServer();
         try (ServerConsole console =

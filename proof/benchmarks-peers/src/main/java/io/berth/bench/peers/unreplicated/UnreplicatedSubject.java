@@ -8,7 +8,7 @@ import io.berth.bench.peers.replica.ReplicaGroup;
 import java.util.List;
 import java.util.Map;
 
-/** One process with the state machine, and nothing behind it. */
+/** The state machine under test in a single process, without a log or replicas. */
 final class UnreplicatedSubject implements Subject {
     static final String NAME = "unreplicated";
 

@@ -1,2 +1,2 @@
-/** The state machine in one process behind plain Aeron: no log, nothing survives. */
+/** The state machine in one process over plain Aeron, without a log or durability. */
 package io.berth.bench.peers.unreplicated;
