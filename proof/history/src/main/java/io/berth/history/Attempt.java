@@ -1,11 +1,11 @@
 package io.berth.history;
 
-/** A payload of a call left under a token, or under a run number of a booking. */
+/** One sending of a call's payload, under a placement token or a booking's run number. */
 final class Attempt {
     final CallState call;
     final long token;
 
-    /** Number under a booking, 0: the placement is for one run. */
+    /** The run number within a booking, or 0 if the placement is for a single run. */
     final long number;
 
     final long invocationId;
@@ -14,10 +14,10 @@ final class Attempt {
     final long placedNs;
     final Attempt older;
 
-    /** Another one under the same booking. */
+    /** The next attempt under the same booking, or null. */
     Attempt sibling;
 
-    /** The run that it came to, null: it has not begun. */
+    /** The run that this attempt started, or null if none has started. */
     Run run;
 
     Attempt(final CallState call, final HistoryRecord placed) {

@@ -9,18 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** Calls and the payloads that left for them, by the word of the clients. */
+/** Tracks and checks calls and their sent payloads, as recorded by clients. */
 final class CallBook {
     private final CheckerSettings settings;
     private final Violations violations;
     private final ProcessBook processes;
 
-    /** Of each part: its open calls, and which numbers were asked and answered. */
+    /** For each recording process: its open calls, and the call numbers made and answered. */
     private final List<Numbers> bySource = new ArrayList<>();
 
     /**
-     * By token, those of a booking linked by {@link Attempt#sibling}: what may still begin, or has
-     * begun and is still of interest.
+     * The attempts that may still start or are still needed for a check, by token. Attempts under
+     * one booking are linked by {@link Attempt#sibling}.
      */
     private final Long2ObjectHashMap<Attempt> attempts = new Long2ObjectHashMap<>();
 
@@ -58,12 +58,14 @@ final class CallBook {
         return placed;
     }
 
-    /** Calls whose client was gone before they ended. */
+    /** Returns the number of calls whose client died before they had an outcome. */
     long orphans() {
         return orphans;
     }
 
-    /** How long after its deadline an end was told at the latest; negative: before it. */
+    /**
+     * Returns the greatest delay from a call's deadline to its outcome; negative if all were early.
+     */
     long latestNs() {
         return answered == 0 ? 0 : latestNs;
     }
@@ -83,11 +85,7 @@ final class CallBook {
         return bySource.get(source);
     }
 
-    /**
-     * The payload that left under a token, null: none is known any more.
-     *
-     * @param number of the run under a booking, 0: the placement is for one run.
-     */
+    /** Returns the attempt for a token and run number (0 without a booking), or null if unknown. */
     Attempt attempt(final long token, final long number) {
         Attempt attempt = attempts.get(token);
         while (attempt != null && attempt.number != number) {
@@ -110,8 +108,6 @@ final class CallBook {
             }
         }
     }
-
-    // ---- what clients say
 
     void asked(final HistoryRecord record) {
         final Numbers numbers = numbers(record.source);
@@ -169,7 +165,7 @@ final class CallBook {
         }
     }
 
-    /** A token is for one call, or a booking and then for one client; it is in one slot. */
+    /** Checks that a reused token stays in one slot and one call, or one client for a booking. */
     private static boolean isGrantedAs(
             final Attempt known, final CallState call, final HistoryRecord record) {
         final boolean isForIt =
@@ -200,7 +196,7 @@ final class CallBook {
             violations.add(
                     Promise.SOUND_RECORDS,
                     record.timeNs,
-                    "%s ends in no known way: %#x",
+                    "%s has an unknown outcome code: %#x",
                     describe(call),
                     record.small);
         } else {
@@ -285,7 +281,7 @@ final class CallBook {
             violations.add(
                     Promise.UNKNOWN_WITH_CAUSE,
                     record.timeNs,
-                    "%s ends UNKNOWN(%s), and no payload of it left",
+                    "%s ends UNKNOWN(%s), but its payload was never sent",
                     describe(call),
                     reason);
         } else if (reason == AnswerReason.DEADLINE
@@ -301,12 +297,15 @@ final class CallBook {
         }
     }
 
-    /** Clocks of clients may be a little fast. */
+    /** Returns how early a deadline may expire, since a client's clock may run slightly fast. */
     private static long toleranceNs(final CallState call) {
         return 1_000_000 + call.deadlineNs / 128;
     }
 
-    /** Decided at the end: the worker may learn of its own death after its caller did. */
+    /**
+     * Records a violation that stands only if the whole history has no fault. The check is deferred
+     * because a worker's failure may be recorded after its caller has noticed it.
+     */
     private void needsFault(final HistoryRecord record, final CallState call) {
         if (needFault.size() < settings.maxViolations()) {
             needFault.add(
@@ -323,9 +322,7 @@ final class CallBook {
         return "call " + call.call + " of " + processes.nameOfSource(call.source);
     }
 
-    // ---- what workers say
-
-    /** A run of this payload begins, in a slot and for an invocation that allow it. */
+    /** Checks a started run against its call. Its slot and placement were checked before. */
     void began(final Run run) {
         final Attempt attempt = run.attempt;
         if (attempt == null) {
@@ -352,14 +349,14 @@ final class CallBook {
         }
     }
 
-    /** A run is over: of a call that was answered, nothing more is wanted of it. */
+    /** Forgets a finished run's attempt if its call already has an outcome. */
     void runOver(final Run run) {
         if (run.attempt != null && run.attempt.call.answered != null) {
             forget(run.attempt);
         }
     }
 
-    /** What has begun and is over cannot begin again; the rest must be known if it comes late. */
+    /** Forgets the attempts whose runs have finished, and keeps those that may still start late. */
     private void forgetWhatIsOver(final CallState call) {
         for (Attempt at = call.newest; at != null; at = at.older) {
             if (at.run != null && (at.run.ended || at.run.lost)) {
@@ -368,20 +365,21 @@ final class CallBook {
         }
     }
 
-    // ---- processes, and the end
-
-    /** The process is gone: nobody is owed an end of what it asked. */
+    /** Handles a dead client, whose open calls no longer need an outcome. */
     void gone(final int source) {
         for (final CallState call : numbers(source).open.values()) {
             orphans++;
             call.orphan = true;
-            call.answered = CallEnd.UNKNOWN; // what has left may begin, once
+            call.answered =
+                    CallEnd
+                            .UNKNOWN; // A payload that was already sent may still start, but only
+                                      // once.
             forgetWhatIsOver(call);
         }
         numbers(source).open.clear();
     }
 
-    /** The process ended by itself: all its calls must have ended. */
+    /** Handles a client's normal exit, at which every open call is a violation. */
     void closed(final int source, final long timeNs) {
         for (final CallState call : numbers(source).open.values()) {
             tellOpen(Promise.CALL_ENDS, call, timeNs, "its client has ended");
@@ -396,7 +394,7 @@ final class CallBook {
         }
     }
 
-    /** The history is read to its end. */
+    /** Runs the checks for the end of the history. */
     void finish(final long timeNs) {
         for (final Numbers numbers : bySource) {
             for (final CallState call : numbers.open.values()) {

@@ -2,7 +2,7 @@ package io.berth.history;
 
 import io.berth.worker.history.CallEnd;
 
-/** A call that was asked, until nothing of it can come any more. */
+/** The state of a call, kept for as long as one of its attempts may still run. */
 final class CallState {
     final int source;
     final long call;
@@ -10,18 +10,18 @@ final class CallState {
     final long deadlineNs;
     final boolean safeToRepeat;
 
-    /** Newest first, linked by {@link Attempt#older}; null: no payload left. */
+    /** The latest attempt, linked by {@link Attempt#older}, or null if no payload was sent. */
     Attempt newest;
 
     int begun;
 
-    /** How it ended, null: it has not. */
+    /** The call's outcome, or null while the call is open. */
     CallEnd answered;
 
-    /** Its client is gone: nobody is owed an end. */
+    /** Whether the client died, so that the call needs no outcome. */
     boolean orphan;
 
-    /** That it is open was told as a violation already. */
+    /** Whether the call's missing outcome was already reported as a violation. */
     boolean told;
 
     CallState(

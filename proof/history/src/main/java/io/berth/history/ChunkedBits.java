@@ -2,10 +2,7 @@ package io.berth.history;
 
 import org.agrona.collections.Long2ObjectHashMap;
 
-/**
- * A set of numbers that are close together, as those of a counter: a bit each, in blocks that are
- * made when one of their numbers comes.
- */
+/** A sparse bit set for clustered numbers, such as counter values. Blocks are allocated lazily. */
 final class ChunkedBits {
     private static final int BLOCK_BITS = 12;
     private static final int WORDS = (1 << BLOCK_BITS) / Long.SIZE;
@@ -14,9 +11,7 @@ final class ChunkedBits {
     private long lastBlock = Long.MIN_VALUE;
     private long[] lastWords;
 
-    /**
-     * @return whether it was new.
-     */
+    /** Adds the number, and returns whether it was new. */
     boolean add(final long number) {
         final long[] words = block(number, true);
         final int word = wordOf(number);

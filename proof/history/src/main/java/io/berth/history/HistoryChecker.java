@@ -12,10 +12,9 @@ import java.util.List;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Decides the promises from what clients and workers recorded, and from nothing else. Takes the
- * records of all processes in the order of their times; keeps what is open, a bit for each token
- * and call, the number of each request of an SDK, and what may still begin though its call has
- * ended. Not thread safe; no record makes it throw.
+ * Checks each {@link Promise} using only what clients and workers recorded. It takes the records of
+ * all processes in time order, and keeps only open calls and runs, a bit per token and call, SDK
+ * request IDs, and attempts that may still start. Not thread-safe; never throws on a record.
  */
 public final class HistoryChecker {
     private final Violations violations;
@@ -27,7 +26,6 @@ public final class HistoryChecker {
     private long dropped;
     private long lastNs = Long.MIN_VALUE;
 
-    /** A checker of one history. */
     public HistoryChecker(final CheckerSettings settings) {
         violations = new Violations(settings.maxViolations());
         processes = new ProcessBook(violations);
@@ -35,7 +33,7 @@ public final class HistoryChecker {
         runs = new RunBook(settings, violations, processes, calls);
     }
 
-    /** Checks records that are in the order of their times. */
+    /** Checks records that are sorted by time. */
     public static HistoryReport check(
             final Iterable<HistoryRecord> records, final CheckerSettings settings) {
         final HistoryChecker checker = new HistoryChecker(settings);
@@ -44,11 +42,9 @@ public final class HistoryChecker {
     }
 
     /**
-     * Checks everything that was recorded.
+     * Checks all files in a history directory. Returns null if {@code recorded} is null.
      *
-     * @param recorded null: nothing was.
-     * @return null: nothing was recorded.
-     * @throws HistoryException where there is none, or it cannot be read.
+     * @throws HistoryException if the directory holds no history or can't be read.
      */
     public static HistoryReport check(
             final HistoryDirectory recorded, final CheckerSettings settings) {
@@ -67,22 +63,22 @@ public final class HistoryChecker {
         }
     }
 
-    /** The name behind a {@link ProcessKey}, for people. */
+    /** Sets the name that messages use for a {@link ProcessKey}. */
     public void name(final long key, final String name) {
         processes.name(key, name);
     }
 
-    /** A part of the history lacks this many records. */
+    /** Notes that a process failed to write {@code count} records. */
     void dropped(final long count) {
         dropped += count;
     }
 
-    /** Violations so far. */
+    /** Returns the number of violations so far. */
     public long violations() {
         return violations.total();
     }
 
-    /** Takes the next record; it may be reused afterwards. */
+    /** Checks the next record. The caller may reuse the object afterwards. */
     public void onRecord(final HistoryRecord record) {
         records++;
         if (record.kind == null) {
@@ -142,7 +138,9 @@ public final class HistoryChecker {
         part.key = record.a;
     }
 
-    /** The balancer takes it for the worker of its name: another that was is one no more. */
+    /**
+     * A worker's first sandbox shows that it has superseded other live workers of the same name.
+     */
     private void sandboxStarted(final HistoryRecord record) {
         runs.sandboxStarted(record);
         final ProcessBook.Part newest = processes.part(record.source);
@@ -157,7 +155,7 @@ public final class HistoryChecker {
         }
     }
 
-    /** Another process serves in the place of this one, which may still be there. */
+    /** Notes that another process has replaced this source, which may still be running. */
     void superseded(final int source) {
         processes.fault();
         processes.part(source).superseded = true;
@@ -192,7 +190,7 @@ public final class HistoryChecker {
             violations.add(
                     Promise.SOUND_RECORDS,
                     record.timeNs,
-                    "a limit of no known kind or phase: %d, %d",
+                    "a limit has an unknown kind or phase: %d, %d",
                     record.small,
                     record.d);
         } else {
@@ -230,7 +228,7 @@ public final class HistoryChecker {
         runs.quiet(timeNs);
     }
 
-    /** The history is over. @return what came of it. */
+    /** Runs the final checks and returns the report. */
     public HistoryReport finish() {
         calls.finish(lastNs);
         return new HistoryReport(

@@ -7,8 +7,8 @@ import io.berth.worker.history.SourceKind;
 import java.util.function.LongSupplier;
 
 /**
- * Hands what a process tells straight to a checker, where all processes are in one thread and tell
- * things in the order in which they happen, as in the simulation. Not thread safe.
+ * Passes a process's records directly to a checker. Use it when all processes share one thread and
+ * so record in order, as in the simulation. Not thread-safe.
  */
 public final class HistoryFeed extends History {
     private final HistoryChecker checker;
@@ -17,10 +17,10 @@ public final class HistoryFeed extends History {
     private boolean closed;
 
     /**
-     * Begins the part of a process start.
+     * Starts the history of a new process.
      *
-     * @param source number of the part, from 0, another for each.
-     * @param clock of all processes, in nanoseconds.
+     * @param source a unique number for this process start, from 0.
+     * @param clock the clock that all processes share, in nanoseconds.
      */
     public HistoryFeed(
             final HistoryChecker checker,
@@ -54,7 +54,7 @@ public final class HistoryFeed extends History {
         checker.onRecord(record);
     }
 
-    /** Another process serves in the place of this one, which goes on for a while. */
+    /** Notes that another process has replaced this one, which keeps running for a while. */
     public void superseded() {
         checker.superseded(record.source);
     }

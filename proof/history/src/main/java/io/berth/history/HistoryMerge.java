@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
-/** The parts of several processes in the order of their times. */
+/** Merges the history files of several processes in time order. */
 final class HistoryMerge implements AutoCloseable {
     private final List<Part> parts = new ArrayList<>();
 
@@ -24,7 +24,7 @@ final class HistoryMerge implements AutoCloseable {
         }
     }
 
-    /** Tells names of processes, and what is missing from their parts. */
+    /** Gives the checker each process's name and count of dropped records. */
     void describeTo(final HistoryChecker checker) {
         for (final Part part : parts) {
             checker.name(ProcessKey.of(part.reader.name()), part.reader.name());
@@ -32,7 +32,7 @@ final class HistoryMerge implements AutoCloseable {
         }
     }
 
-    /** Hands out each record; reused. */
+    /** Passes each record to the consumer. The record objects are reused. */
     void forEach(final Consumer<HistoryRecord> consumer) {
         final PriorityQueue<Part> queue =
                 new PriorityQueue<>(

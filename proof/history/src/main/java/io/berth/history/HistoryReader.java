@@ -14,9 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Reads the part of one process, record by record, up to the last whole one; also while it is
- * written. What is no history is refused in one line; a record that makes no sense is handed on
- * with kind null.
+ * Reads one process's history file up to its last complete record, even while it is being written.
+ * A record of an unknown kind is returned with a null kind.
  */
 public final class HistoryReader implements AutoCloseable {
     private static final int BUFFER_LENGTH = 4_096 * HistoryLayout.RECORD_LENGTH;
@@ -40,7 +39,7 @@ public final class HistoryReader implements AutoCloseable {
         refuseUnless(
                 header.position() == HistoryLayout.HEADER_LENGTH
                         && header.getLong(HistoryLayout.MAGIC_OFFSET) == HistoryLayout.MAGIC,
-                "is no history file");
+                "is not a history file");
         refuseUnless(
                 header.getInt(HistoryLayout.VERSION_OFFSET) == HistoryLayout.VERSION
                         && header.getInt(HistoryLayout.RECORD_LENGTH_OFFSET)
@@ -50,7 +49,7 @@ public final class HistoryReader implements AutoCloseable {
         final int nameLength = header.getInt(HistoryLayout.NAME_LENGTH_OFFSET);
         refuseUnless(
                 kind != null && nameLength >= 1 && nameLength <= HistoryLayout.MAX_NAME,
-                "has a header that makes no sense");
+                "has an invalid header");
         name =
                 new String(
                         header.array(),
@@ -61,9 +60,7 @@ public final class HistoryReader implements AutoCloseable {
         buffer.limit(0);
     }
 
-    /**
-     * Opens a file. @throws HistoryException where it cannot be read or is no history, in one line.
-     */
+    /** Opens a file; throws {@link HistoryException} if it is unreadable or not a history. */
     public static HistoryReader open(final Path path) {
         FileChannel channel = null;
         try {
@@ -95,22 +92,21 @@ public final class HistoryReader implements AutoCloseable {
         return kind;
     }
 
-    /** Name of the process. */
+    /** Returns the name of the recording process. */
     public String name() {
         return name;
     }
 
-    /** Its number with the operating system. */
     public long pid() {
         return pid;
     }
 
-    /** Records read so far. */
+    /** Returns the number of records read so far. */
     public long records() {
         return records;
     }
 
-    /** Records that the writer could not write, as it says now. */
+    /** Returns the writer's current count of records that it failed to write. */
     public long dropped() {
         final ByteBuffer count = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         try {
@@ -122,11 +118,7 @@ public final class HistoryReader implements AutoCloseable {
         return count.getLong(0);
     }
 
-    /**
-     * Reads the next record.
-     *
-     * @return false at the end; where the file is still written, there may be more later.
-     */
+    /** Reads the next record. Returns false at the end, though a live file may grow later. */
     public boolean next(final HistoryRecord record) {
         if (buffer.remaining() < HistoryLayout.RECORD_LENGTH && !refill()) {
             return false;
@@ -134,7 +126,10 @@ public final class HistoryReader implements AutoCloseable {
         final int at = buffer.position();
         final int code = buffer.getInt(at + HistoryLayout.KIND_OFFSET);
         if (code == 0) {
-            readPosition -= buffer.remaining(); // read again: it may have been written by then
+            readPosition -=
+                    buffer
+                            .remaining(); // Discard the buffer, so that the next call rereads this
+                                          // record once it is written.
             buffer.limit(0).position(0);
             return false;
         }
@@ -183,7 +178,7 @@ public final class HistoryReader implements AutoCloseable {
             try {
                 channel.close();
             } catch (final IOException ignored) {
-                // it was only read
+                // The file was only read, so nothing is lost.
             }
         }
     }

@@ -2,9 +2,9 @@ package io.berth.history;
 
 import io.berth.worker.history.RecordKind;
 
-/** One record as it is read: mutable and reused. What the longs say depends on the kind. */
+/** A mutable, reusable history record. The meaning of its numeric fields depends on its kind. */
 public final class HistoryRecord {
-    /** Number of the part that it is from; parts are numbered by whoever reads them. */
+    /** The number of the recording process, as assigned by the reader. */
     int source;
 
     RecordKind kind;
@@ -17,22 +17,20 @@ public final class HistoryRecord {
     long e;
     long f;
 
-    /** Kind of the record. */
     public RecordKind kind() {
         return kind;
     }
 
-    /** When it was written, on the clock of all processes of the machine. */
+    /** Returns when the record was written, on the clock that a machine's processes share. */
     public long timeNs() {
         return timeNs;
     }
 
-    /** Number of the part that it is from. */
     public int source() {
         return source;
     }
 
-    /** Sets what it says; not who, and not when. */
+    /** Sets all fields except the source and the time. */
     void set(
             final RecordKind newKind,
             final int newSmall,
@@ -52,7 +50,6 @@ public final class HistoryRecord {
         f = newF;
     }
 
-    /** Takes over every field of the other. */
     void copyFrom(final HistoryRecord other) {
         source = other.source;
         kind = other.kind;

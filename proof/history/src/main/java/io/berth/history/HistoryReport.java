@@ -5,26 +5,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came of checking a history.
+ * The result of checking a history.
  *
- * @param records read.
- * @param dropped records that processes could not write: with any, the history is incomplete.
- * @param clients parts of clients.
- * @param workers parts of workers.
- * @param calls asked.
- * @param answered of them.
- * @param orphans of them whose client was gone first.
- * @param runs that began.
- * @param ended of them.
- * @param lost of them whose worker was gone first.
- * @param unrecordedRuns of callers that do not record.
- * @param openRuns at the end of the history.
- * @param sandboxesStarted by all workers.
- * @param sandboxesStopped by all workers.
- * @param latestEndNs how long after its deadline an end was told at the latest.
- * @param violations all of them.
- * @param byPromise how many of each.
- * @param kept the first ones, with words.
+ * @param dropped the records that processes failed to write; any make the history incomplete.
+ * @param clients the number of client processes that recorded.
+ * @param workers the number of worker processes that recorded.
+ * @param answered the calls that have an outcome.
+ * @param orphans the calls whose client died before their outcome.
+ * @param runs the runs that started.
+ * @param ended the runs that finished.
+ * @param lost the runs whose worker died before they finished.
+ * @param unrecordedRuns the runs whose callers do not record.
+ * @param openRuns the runs still in progress at the end of the history.
+ * @param latestEndNs the greatest delay from a call's deadline to its outcome.
+ * @param byPromise the number of violations of each promise.
+ * @param kept the first violations, with their descriptions.
  */
 public record HistoryReport(
         long records,
@@ -46,17 +41,17 @@ public record HistoryReport(
         Map<Promise, Long> byPromise,
         List<HistoryViolation> kept) {
 
-    /** Whether all promises hold, and nothing is missing that could say otherwise. */
+    /** Returns whether there are no violations and no records were dropped. */
     public boolean holds() {
         return violations == 0 && isComplete();
     }
 
-    /** Whether every process wrote all it had to say. */
+    /** Returns whether every process wrote all its records. */
     public boolean isComplete() {
         return dropped == 0;
     }
 
-    /** One line for people. */
+    /** Returns a one-line summary. */
     public String toText() {
         final StringBuilder text = new StringBuilder("history: ");
         text.append(calls).append(" calls, ").append(runs).append(" runs checked, ");
@@ -68,17 +63,17 @@ public record HistoryReport(
             text.append("; incomplete: ").append(dropped).append(" records were dropped");
         }
         if (workers == 0) {
-            text.append("; no worker records: of runs nothing is checked");
+            text.append("; no worker recorded, so runs were not checked");
         }
         return text.toString();
     }
 
-    /** What does not hold, in one line; the first violation in words. */
+    /** Returns the summary, followed by the first violation if there is one. */
     public String complaint() {
         return kept.isEmpty() ? toText() : toText() + "; first: " + kept.get(0);
     }
 
-    /** The JSON object. */
+    /** Returns the fields for the JSON report. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("records", records);

@@ -1,11 +1,10 @@
 package io.berth.history;
 
 /**
- * A promise that a history breaks.
+ * A violation of a {@link Promise} found in a history.
  *
- * @param promise which.
- * @param timeNs of the record that shows it.
- * @param text call, token, slot, process: what there is to know, in one line.
+ * @param timeNs the time of the record that shows the violation.
+ * @param text a one-line description with the call, token, slot and process, where known.
  */
 public record HistoryViolation(Promise promise, long timeNs, String text) {
     @Override

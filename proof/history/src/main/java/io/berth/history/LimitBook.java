@@ -10,11 +10,10 @@ import java.util.function.ToLongFunction;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Runs at once against the limits in force at their grants (rule 38). Tokens are in the order of
- * grants: of runs that are open at once, each held its slot when the newest of them was granted. So
- * any number of them that are open at once, with the newest token T among them, must be within what
- * was in force at the grant of T; that grant was between the asking of its call and the leaving of
- * its payload.
+ * Checks concurrent runs against the limits in force when they were granted (rule 38). Tokens
+ * increase in grant order, so all concurrent runs held their slots when the newest was granted.
+ * Their number must therefore be within the limit at that grant, which happened between the start
+ * of its call and the sending of its payload.
  */
 final class LimitBook {
     private static final Comparator<Run> BY_TOKEN =
@@ -27,9 +26,7 @@ final class LimitBook {
     private final Long2ObjectHashMap<Function> functions = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Tenant> tenants = new Long2ObjectHashMap<>();
 
-    /**
-     * @param runs those that are open now.
-     */
+    /** {@code runs} is a live view of the runs in progress. */
     LimitBook(
             final Violations violations,
             final ProcessBook processes,
@@ -44,7 +41,7 @@ final class LimitBook {
     private static final class Function {
         long tenant;
 
-        /** Reservation, null: never had one. */
+        /** The history of the reserved concurrency, or null if the function never had any. */
         LimitTimeline reservation;
 
         int open;
@@ -56,14 +53,12 @@ final class LimitBook {
         final List<LimitTimeline> reservations = new ArrayList<>();
         int open;
 
-        /** Runs of functions that never had a reservation. */
+        /** The number of open runs of functions that never had reserved concurrency. */
         int unreserved;
 
         boolean told;
         boolean unreservedTold;
     }
-
-    // ---- what is in force
 
     void function(final long functionId, final long tenant) {
         final Function function = functionOf(functionId);
@@ -73,7 +68,7 @@ final class LimitBook {
         }
     }
 
-    /** Runs that began before it was known whose they are. */
+    /** Adds to the tenant's counts the runs that started before the function's tenant was known. */
     private void recount(final long functionId, final Function function) {
         for (final Run run : runs) {
             if (run.counted && run.functionId == functionId && run.tenant == 0) {
@@ -102,7 +97,7 @@ final class LimitBook {
             final Function function = functionOf(owner);
             if (function.reservation == null) {
                 if (limit < 0) {
-                    return; // it has none, and never had one
+                    return; // The function has never had reserved concurrency.
                 }
                 reserve(function);
             }
@@ -143,9 +138,7 @@ final class LimitBook {
         return tenant;
     }
 
-    // ---- runs
-
-    /** A run has begun, and is among the open ones. */
+    /** Counts a started run and checks the limits. The run must already be in {@code runs}. */
     void began(final long nowNs, final Run run) {
         final Function function = functionOf(run.functionId);
         run.counted = true;
@@ -164,7 +157,7 @@ final class LimitBook {
         }
     }
 
-    /** A run counts no more: it is over, or its slot may have been given up. */
+    /** Stops counting a run, because it has finished or its slot may have been released. */
     void over(final Run run) {
         if (!run.counted) {
             return;
@@ -223,10 +216,10 @@ final class LimitBook {
 
     private void checkUnreserved(final long nowNs, final Run run, final Tenant tenant) {
         if (tenant.reservations.isEmpty() || tenant.limit.minimumEver() == LimitTimeline.NONE) {
-            return; // the limit of the tenant says as much
+            return; // The check of the tenant's limit covers this case.
         }
         if (tenant.told || tenant.unreserved <= leastUnreserved(tenant)) {
-            return; // one grant too many is one violation
+            return; // Within the limit, or already reported under the tenant's limit.
         }
         final String excess =
                 excess(
@@ -243,7 +236,7 @@ final class LimitBook {
             violations.add(
                     Promise.UNRESERVED_LIMIT,
                     nowNs,
-                    "what is not reserved of tenant %#x: %s",
+                    "unreserved concurrency of tenant %#x: %s",
                     run.tenant,
                     excess);
         }
@@ -272,10 +265,7 @@ final class LimitBook {
         return left;
     }
 
-    /**
-     * @return in words how the open runs with the newest token among them are too many, null: they
-     *     are not.
-     */
+    /** Describes how the open runs exceed their limit, or returns null if they do not. */
     private String excess(
             final long nowNs,
             final Run begun,
@@ -310,8 +300,8 @@ final class LimitBook {
     }
 
     /**
-     * Its process stands still: its slot may have been given up (rule 26). A stuck run may be past
-     * its time limit for long, and so tells nothing of its process.
+     * Returns whether the run's process seems paused, so its slot may have been released (rule 26).
+     * A stuck run may far exceed its timeout, so its age alone does not show a pause.
      */
     private boolean isOverdue(final long nowNs, final Run run) {
         final ProcessBook.Part part = processes.part(run.source);
@@ -319,7 +309,8 @@ final class LimitBook {
             return false;
         }
         final long sinceNs = run.stuck ? part.stoppedAtNs : run.beganNs;
-        // The last run beside one that is given up began within the time limit of that one.
+        // A given-up run gets twice the timeout: another run in its sandbox may have started just
+        // before the first timeout, and may take as long again.
         return nowNs - sinceNs > (run.givenUp && !run.stuck ? 2 : 1) * run.timeoutNs + overdueNs;
     }
 }

@@ -2,9 +2,9 @@ package io.berth.history;
 
 import java.util.Arrays;
 
-/** Which limits may have been in force when. Times only grow. */
+/** The range of values that a limit may have had over time. Add changes in time order. */
 final class LimitTimeline {
-    /** No limit, or none known. */
+    /** The value for an absent or unknown limit. */
     static final long NONE = Long.MAX_VALUE;
 
     private long[] fromNs = {Long.MIN_VALUE};
@@ -14,7 +14,7 @@ final class LimitTimeline {
     private long minimumEver = NONE;
     private long maximumEver;
 
-    /** A change begins: from now on both may be in force. */
+    /** Records a requested change. From now on, the old or the new limit may be in force. */
     void asked(final long timeNs, final long limit) {
         final int last = count - 1;
         final boolean known = last > 0;
@@ -24,7 +24,7 @@ final class LimitTimeline {
                 known ? Math.min(lowest[last], limit) : limit);
     }
 
-    /** A change is done: this one alone is in force. */
+    /** Records a completed change. From now on, only this limit is in force. */
     void inForce(final long timeNs, final long limit) {
         add(timeNs, limit, limit);
     }
@@ -45,7 +45,7 @@ final class LimitTimeline {
         }
     }
 
-    /** The highest that may have been in force in this time, both ends included. */
+    /** Returns the highest limit that may have been in force in the closed interval. */
     long highestIn(final long startNs, final long endNs) {
         long found = Long.MIN_VALUE;
         for (int i = count - 1; i >= 0; i--) {
@@ -59,7 +59,7 @@ final class LimitTimeline {
         return found == Long.MIN_VALUE ? NONE : found;
     }
 
-    /** The lowest that may have been in force in this time, both ends included. */
+    /** Returns the lowest limit that may have been in force in the closed interval. */
     long lowestIn(final long startNs, final long endNs) {
         long found = NONE;
         for (int i = count - 1; i >= 0; i--) {
@@ -73,12 +73,11 @@ final class LimitTimeline {
         return found;
     }
 
-    /** The lowest of all. */
     long minimumEver() {
         return minimumEver;
     }
 
-    /** The highest of all that were limits, 0: there was none. */
+    /** Returns the highest limit ever, ignoring {@link #NONE}, or 0 if there was none. */
     long maximumEver() {
         return maximumEver;
     }

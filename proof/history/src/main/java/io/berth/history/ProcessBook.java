@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** The processes whose parts are read: which are there, and which are gone. */
+/** Tracks which of the recording processes are alive, paused or gone. */
 final class ProcessBook {
-    /** What a stopped process says this long after its strike is told shows that it goes on. */
+    /** A record written this long after a process's SIGSTOP shows that the process has resumed. */
     private static final long STILL_NS = 1_000_000_000L;
 
     private final Violations violations;
@@ -20,7 +20,7 @@ final class ProcessBook {
         this.violations = violations;
     }
 
-    /** The part of one process start. */
+    /** The state of one recording process. A restart creates a new instance. */
     static final class Part {
         final int source;
         SourceKind kind;
@@ -30,16 +30,18 @@ final class ProcessBook {
         boolean gone;
         boolean told;
 
-        /** Another process of its name serves in its place: what it still runs counts no more. */
+        /**
+         * Whether a process of the same name replaced it, so its runs no longer count for limits.
+         */
         boolean superseded;
 
-        /** It stands still, or is about to, since {@link #stoppedAtNs}. */
+        /** Whether the process is paused, or about to be, since {@link #stoppedAtNs}. */
         boolean stopped;
 
         long stoppedAtNs;
         long incarnation;
 
-        /** A worker that has started a sandbox. */
+        /** Whether the process is a worker that has started a sandbox. */
         boolean serves;
 
         Part(final int source) {
@@ -79,7 +81,7 @@ final class ProcessBook {
         return parts.stream().filter(part -> part.kind == kind).count();
     }
 
-    /** Something was struck, stuck or gone: calls may end UNKNOWN. */
+    /** Notes a fault (a signal, stuck run or lost process), which permits UNKNOWN outcomes. */
     void fault() {
         fault = true;
     }
@@ -88,7 +90,7 @@ final class ProcessBook {
         return fault;
     }
 
-    /** A process is about to be struck. */
+    /** Notes that fault injection is about to send a signal to a process. */
     void struck(final long key, final int signal, final long nowNs) {
         fault();
         for (final Part part : parts) {
@@ -99,9 +101,7 @@ final class ProcessBook {
         }
     }
 
-    /**
-     * @return whether the record is from a process that is there; else that is told once.
-     */
+    /** Returns whether the record's process is alive; if not, reports one violation per process. */
     boolean speaks(final HistoryRecord record) {
         final Part part = part(record.source);
         if (part.isLive()) {

@@ -1,6 +1,6 @@
 package io.berth.history;
 
-/** What the checker decides; each violation is of one of them. */
+/** The invariants that the history checker verifies. */
 public enum Promise {
     CALL_ENDS("every call that was asked has an end"),
     CALL_ENDS_ONCE("a call ends once"),
@@ -32,7 +32,7 @@ public enum Promise {
         this.text = text;
     }
 
-    /** In words. */
+    /** Returns a readable statement of the invariant. */
     public String text() {
         return text;
     }

@@ -3,17 +3,17 @@ package io.berth.history;
 import io.berth.worker.history.RunOutcome;
 import java.util.Locale;
 
-/** A run that has begun. */
+/** One execution of a function that a worker has started. */
 final class Run {
     /**
-     * A booking has begun its first run so long after its grant, or never: without a word of its
-     * worker it is revoked, and no lease is as long.
+     * The longest time from a booking's grant to its first run. A booking that its worker does not
+     * confirm is revoked earlier, and every lease is shorter.
      */
     private static final long FIRST_RUN_WITHIN_NS = 40_000_000_000L;
 
     final long token;
 
-    /** Number under a booking, 0: the placement is for one run. */
+    /** The run number within a booking, or 0 if the placement is for a single run. */
     final long number;
 
     final long invocationId;
@@ -24,33 +24,35 @@ final class Run {
     final long beganNs;
     final long timeoutNs;
 
-    /** The payload that it began with, null: of a caller that does not record. */
+    /** The attempt that started this run, or null if the caller does not record. */
     final Attempt attempt;
 
-    /** Tenant of the function when it began, 0: not known. */
+    /** The function's tenant, or 0 if it is unknown. */
     long tenant;
 
-    /** It ignores its interrupt; outcome and result are what its caller was told. */
+    /**
+     * Whether the run ignores its interrupt. Its outcome and result are those sent to the caller.
+     */
     boolean stuck;
 
-    /** The same, while the runs beside it finish. */
+    /** Whether its caller was answered early while the other runs in its sandbox finish. */
     boolean givenUp;
 
     boolean ended;
 
-    /** It counts for limits. */
+    /** Whether the run currently counts towards concurrency limits. */
     boolean counted;
 
-    /** Its process was gone before it ended. */
+    /** Whether the worker died before the run finished. */
     boolean lost;
 
     RunOutcome outcome = RunOutcome.NONE;
     long resultHash;
 
-    /** No grant after this can have counted the run before. */
+    /** The latest time at which the run's slot can have been granted. */
     long grantedByNs;
 
-    /** The run cannot have been granted before. */
+    /** The earliest time at which the run's slot can have been granted. */
     long grantedFromNs;
 
     Run(
@@ -70,26 +72,26 @@ final class Run {
         this.attempt = attempt;
         grantedByNs = attempt == null ? beganNs : Math.min(attempt.placedNs, beganNs);
         if (number > 0) {
-            // Its call may have come after the grant, which was for another.
+            // A booking may have been granted before this call was made, for an earlier call.
             grantedFromNs = beganNs - FIRST_RUN_WITHIN_NS;
         } else {
             grantedFromNs = attempt == null ? Long.MIN_VALUE : attempt.call.askedNs;
         }
     }
 
-    /** One more run of a booking was granted with those before. */
+    /** Copies the grant times from the previous run of the same booking. */
     void goesOnFrom(final Run before) {
         grantedByNs = before.grantedByNs;
         grantedFromNs = before.grantedFromNs;
     }
 
-    /** Token and number, for people. */
+    /** Formats a token and run number for messages. */
     static String under(final long token, final long number) {
         final String text = String.format(Locale.ROOT, "token %#x", token);
         return number == 0 ? text : text + ", run " + number + ",";
     }
 
-    /** Whether its caller may have been told what it came to. */
+    /** Returns whether the run's outcome may have been sent to its caller. */
     boolean hasOutcome() {
         return ended || stuck || givenUp;
     }

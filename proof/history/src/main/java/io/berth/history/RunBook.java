@@ -11,7 +11,7 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 
-/** Sandboxes, their slots, and the runs in them, by the word of the workers. */
+/** Tracks and checks sandboxes, their slots and their runs, as recorded by workers. */
 final class RunBook {
     private static final int INDEX_MASK = (1 << 20) - 1;
 
@@ -23,10 +23,10 @@ final class RunBook {
     private final Long2ObjectHashMap<Run> open = new Long2ObjectHashMap<>();
     private final ChunkedBits begunTokens = new ChunkedBits();
 
-    /** By the index of the invocation's record, the invocation that began last. */
+    /** The ID of the invocation that started last, keyed by the table index in its low bits. */
     private final Long2LongHashMap begunInvocations = new Long2LongHashMap(0);
 
-    /** Tokens of which one more end may come, as one more begin was told as a violation. */
+    /** Tokens already reported as violations, whose next end record must not be reported again. */
     private final LongHashSet repeated = new LongHashSet();
 
     private final LimitBook limits;
@@ -62,12 +62,12 @@ final class RunBook {
         return ended;
     }
 
-    /** Runs whose process was gone before they ended. */
+    /** Returns the number of runs whose worker died before they finished. */
     long lost() {
         return lost;
     }
 
-    /** Runs of callers that do not record. */
+    /** Returns the number of runs whose callers do not record. */
     long unrecorded() {
         return unrecorded;
     }
@@ -89,7 +89,7 @@ final class RunBook {
         final int source;
         final Int2ObjectHashMap<Slot> slots = new Int2ObjectHashMap<>(4, 0.65f);
 
-        /** A run in it was given up. */
+        /** Whether a run in this sandbox was given up, after which no run may start in it. */
         boolean retired;
 
         Sandbox(final long functionId, final int source) {
@@ -108,14 +108,12 @@ final class RunBook {
     }
 
     private static final class Slot {
-        /** With the newest token that began there, null: nothing has. */
+        /** The run with the newest token that started in this slot, or null. */
         Run last;
 
-        /** Token that runs there, 0: none. */
+        /** The token of the run in this slot, or 0 if the slot is free. */
         long running;
     }
-
-    // ---- sandboxes
 
     void keepWarm(final boolean keep) {
         keepsWarm = keep;
@@ -172,13 +170,11 @@ final class RunBook {
         }
     }
 
-    // ---- runs
-
     void began(final HistoryRecord record) {
         began(new Run(record, 0, record.e, calls.attempt(record.a, 0)), null);
     }
 
-    /** Under a booking: the token may have had runs before, with lower numbers. */
+    /** Starts a run under a booking, whose token may have had earlier runs with lower numbers. */
     void beganBooked(final HistoryRecord record) {
         final Sandbox sandbox = sandboxes.get(record.d);
         final Run run =
@@ -196,9 +192,7 @@ final class RunBook {
         began(run, goesOn ? last : null);
     }
 
-    /**
-     * @param before the run before under the same booking, null: it is the first.
-     */
+    /** Checks and tracks a new run. {@code before} is the booking's previous run, or null. */
     private void began(final Run run, final Run before) {
         if (!begunTokens.add(run.token) && before == null) {
             repeated.add(run.token);
@@ -230,7 +224,9 @@ final class RunBook {
             run.attempt.run = run;
         }
         final Run other = open.put(run.token, run);
-        if (other != null) { // told as a violation: its end says nothing more
+        if (other
+                != null) { // The overlap was already reported as a violation, so ignore the other
+                           // run's end record.
             repeated.add(other.token);
             limits.over(other);
         }
@@ -365,7 +361,7 @@ final class RunBook {
         return false;
     }
 
-    /** The run that a record of its end is about, null: it does not run there. */
+    /** Returns the open run that an end record refers to, or null if that worker has none. */
     private Run openRun(final HistoryRecord record) {
         final Run run = open.get(record.a);
         return run != null && run.source == record.source && run.number == record.c ? run : null;
@@ -432,7 +428,7 @@ final class RunBook {
         return outcome == null ? RunOutcome.NONE : outcome;
     }
 
-    /** The run is over: it ended, or its process is gone. */
+    /** Removes a run that has finished or whose worker has died. */
     private void over(final Run run) {
         open.remove(run.token);
         final Sandbox sandbox = sandboxes.get(run.sandboxId);
@@ -446,7 +442,7 @@ final class RunBook {
         calls.runOver(run);
     }
 
-    /** It was told as a violation that the run is open: its end says nothing more. */
+    /** Removes a run that was reported as wrongly open, and ignores its later end record. */
     private void forgetOpen(final Run run) {
         if (run != null) {
             repeated.add(run.token);
@@ -454,9 +450,7 @@ final class RunBook {
         }
     }
 
-    // ---- processes
-
-    /** A new incarnation holds nothing of the one before. */
+    /** Checks that a worker's new incarnation keeps no runs or sandboxes from the previous one. */
     void incarnation(final HistoryRecord record) {
         final List<Run> still = openIn(record.source);
         for (final Run run : still) {
@@ -472,17 +466,17 @@ final class RunBook {
             violations.add(
                     Promise.LIVE_WORKER,
                     record.timeNs,
-                    "%s is a new incarnation and holds sandboxes of the one before",
+                    "%s restarted but kept its previous incarnation's sandboxes",
                     processes.nameOfSource(record.source));
         }
     }
 
-    /** Another process serves in its place (rule 26): what it runs may end, and counts no more. */
+    /** Stops counting a replaced worker's runs towards limits; they may still finish (rule 26). */
     void superseded(final int source) {
         openIn(source).forEach(limits::over);
     }
 
-    /** The process is gone, with all that it held. */
+    /** Removes a dead worker's sandboxes, and counts its runs as lost. */
     void gone(final int source) {
         for (final Run run : openIn(source)) {
             lost++;
@@ -514,7 +508,7 @@ final class RunBook {
         return dropped;
     }
 
-    /** Nothing may run any more. */
+    /** Reports every run that is still in progress when the cluster should be idle. */
     void quiet(final long timeNs) {
         for (final Run run : new ArrayList<>(open.values())) {
             if (processes.part(run.source).superseded) {

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What was found: all counted, the first ones kept. */
+/** Counts all violations, and keeps the details of the first few. */
 final class Violations {
     private final int maxKept;
     private final List<HistoryViolation> kept = new ArrayList<>();

@@ -1,5 +1,5 @@
 /**
- * Decides the promises of the protocol from what clients, workers and drills have recorded, and
- * from nothing else: no counter of the balancer is asked.
+ * Checks the protocol's invariants using only the records of clients, workers and fault-injection
+ * tests, never the balancer's own counters.
  */
 package io.berth.history;

@@ -131,7 +131,7 @@ class HistoryWriterTest {
         final Path file = Files.writeString(dir.resolve("x" + HistoryDirectory.SUFFIX), "no");
         final HistoryException problem =
                 assertThrows(HistoryException.class, () -> HistoryReader.open(file));
-        assertTrue(problem.getMessage().endsWith("is no history file"), problem.getMessage());
+        assertTrue(problem.getMessage().endsWith("is not a history file"), problem.getMessage());
         Files.delete(file);
         assertThrows(
                 HistoryException.class,

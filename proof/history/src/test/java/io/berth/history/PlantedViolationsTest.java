@@ -129,7 +129,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.UNKNOWN_WITH_CAUSE,
                         "UNKNOWN although no payload left",
-                        "ends UNKNOWN\\(WORKER_LOST\\), and no payload",
+                        "ends UNKNOWN\\(WORKER_LOST\\), but its payload was never sent",
                         s -> s.call().unknown(AnswerReason.WORKER_LOST)),
                 plant(
                         Promise.UNKNOWN_WITH_CAUSE,
