@@ -1,6 +1,6 @@
 package io.berth.placement.snapshot;
 
-/** A snapshot that can't be loaded; the message says in one line why. */
+/** Thrown when a snapshot cannot be loaded, with a one-line explanation. */
 public final class SnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

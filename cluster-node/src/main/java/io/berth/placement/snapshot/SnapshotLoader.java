@@ -2,23 +2,18 @@ package io.berth.placement.snapshot;
 
 import org.agrona.DirectBuffer;
 
-/** Is fed the records of a snapshot in the order in which they were written. */
+/** Consumes the records of a snapshot in the order in which they were written. */
 public interface SnapshotLoader {
     /**
-     * One whole record.
+     * Loads one complete record.
      *
-     * @throws SnapshotException if the snapshot can't be loaded; the state machine is then to be
-     *     thrown away.
+     * @throws SnapshotException if the snapshot is invalid; discard the state machine then.
      */
     void onRecord(DirectBuffer buffer, int offset, int length);
 
-    /**
-     * @return whether the end record was read and everything agrees.
-     */
+    /** Returns whether the end record was read and the snapshot was verified. */
     boolean isDone();
 
-    /**
-     * @return position of the log as the header says; 0 before the header.
-     */
+    /** Returns the log position from the snapshot's header, or 0 before the header is read. */
     long logPosition();
 }

@@ -2,7 +2,7 @@ package io.berth.placement.snapshot;
 
 import org.agrona.DirectBuffer;
 
-/** Takes the records of a snapshot, one whole message a call, at most 8 KiB each. */
+/** Receives the records of a snapshot, one complete message of at most 8 KiB per call. */
 @FunctionalInterface
 public interface SnapshotSink {
     /** The bytes are valid during the call only. */

@@ -1,5 +1,2 @@
-/**
- * How a snapshot of the state leaves the heart and comes back, as a sequence of records without any
- * I/O: whoever calls decides where they are kept.
- */
+/** Interfaces for saving and loading the state as a sequence of records, without any I/O. */
 package io.berth.placement.snapshot;

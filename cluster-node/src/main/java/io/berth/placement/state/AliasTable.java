@@ -2,35 +2,34 @@ package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.AliasEncoder;
 
-/** Names that lead to versions of a function. From feature level 2 on. */
+/** The aliases of functions. Exists from feature level 2. */
 public final class AliasTable extends RecordTable {
     private static final RowLayout ROW = new RowLayout(new AliasEncoder());
 
-    /** Index of its function. */
+    /** Index of the alias's function. */
     public static final IntColumn FUNCTION = ROW.index("function");
 
-    /** Where its calls go; 0: to the function itself. */
+    /** The version that receives the calls, or 0 for the unpublished function. */
     public static final IntColumn VERSION = ROW.int32("version");
 
-    /** Where a share of them goes; 0: nowhere. */
+    /** The version that receives a share of the calls, or 0 for none. */
     public static final IntColumn SECOND_VERSION = ROW.int32("secondVersion");
 
-    /** That share in millionths. */
+    /** The second version's share of the calls, in millionths. */
     public static final IntColumn SECOND_WEIGHT = ROW.int32("secondWeight");
 
-    /** The version that last had all its calls; -1: none. */
+    /** The rollback target: the last version that received all calls, or -1. */
     public static final IntColumn FORMER_VERSION = ROW.int32("formerVersion");
 
-    /** Sandboxes kept started over its versions. */
+    /** Provisioned concurrency, which is divided between the alias's versions. */
     public static final IntColumn PROVISIONED = ROW.int32("provisioned");
 
-    /** Timestamp of the entry that set it. */
+    /** Timestamp of the log entry that last changed the route. */
     public static final LongColumn CHANGED_AT_NS = ROW.word("changedAtNs");
 
-    /** Revision of its function just before it was made. */
+    /** The function's revision just before the alias was created. */
     public static final LongColumn MADE_AT_REVISION = ROW.word("madeAtRevision");
 
-    /** Its name. */
     public static final TextColumn NAME = ROW.text("name");
 
     static {

@@ -4,8 +4,8 @@ import io.berth.wire.CpuLoad;
 import java.util.Arrays;
 
 /**
- * The ACTIVE workers as a dense array, so that a policy can draw from them, and the capacity on
- * each. The order is part of the state.
+ * The ACTIVE workers and their capacity, in a dense array from which policies can sample. The order
+ * is part of the state.
  */
 public final class Candidates {
     private static final int FIRST_LENGTH = 16;
@@ -36,22 +36,18 @@ public final class Candidates {
         return members[at];
     }
 
-    /**
-     * @return the capacity on each by its position; closed: no sandbox, start slot or command more.
-     */
+    /** Returns the capacity by position. A worker that cannot take a start counts as closed. */
     public CapacityIndex capacity() {
         return capacity;
     }
 
-    /**
-     * @return the most memory that is free on one that takes a start now, 0: none does.
-     */
+    /** Returns the most free memory on any worker that can take a start now, or 0. */
     public int mostFreeMb() {
         final int freeMb = capacity.mostFreeMb();
         return freeMb < 0 ? 0 : freeMb;
     }
 
-    /** The capacity of the workers that are closed only because all their start slots are taken. */
+    /** Returns the capacity of the workers that lack only a free start slot. */
     public CapacityIndex behindStarts() {
         return behindStarts;
     }
@@ -80,10 +76,7 @@ public final class Candidates {
         }
     }
 
-    /**
-     * Something that decides what fits there has changed: memory, sandboxes, starts, commands,
-     * zone, labels. Does nothing for a worker that is no candidate.
-     */
+    /** Updates the capacity indexes after a change to the worker. Ignores non-candidates. */
     public void changed(final int worker) {
         final int at = workers.get(worker, WorkerTable.CANDIDATE);
         if (at != RecordTable.NONE) {
@@ -97,8 +90,8 @@ public final class Candidates {
     }
 
     /**
-     * Whether the worker takes one more start. Starts that compute only slow each other down, so a
-     * worker that reports its load takes just enough of them to keep its CPUs busy.
+     * Returns whether the worker accepts another start. CPU-bound starts slow each other down, so a
+     * worker that reports its load gets just enough to keep its CPUs busy.
      */
     public boolean hasStartSlot(final int worker) {
         final int available = workers.get(worker, WorkerTable.AVAILABLE_CPU);
@@ -119,10 +112,7 @@ public final class Candidates {
         return isOpen && freeMb > 0 ? freeMb : CapacityIndex.NONE;
     }
 
-    /**
-     * Puts a worker of a snapshot at the place that its record names. @return whether that is
-     * possible.
-     */
+    /** Restores a worker's position from a snapshot. Returns false if the position is invalid. */
     boolean restore(final int worker, final int total) {
         final int at = workers.get(worker, WorkerTable.CANDIDATE);
         if (at < 0 || at >= total) {

@@ -1,19 +1,19 @@
 package io.berth.placement.state;
 
 /**
- * The capacity on workers by position, as a tournament: each inner node knows the most free memory,
- * all labels and all zones of the open workers below it. So a worker that fits is found, or shown
- * not to exist, without looking at each; made from the tables, and again after a load.
+ * A tournament tree over worker positions, for finding a worker that fits without a full scan. Each
+ * inner node holds the maximum free memory and the union of labels and zones of the open workers
+ * below it. Derived from the tables and rebuilt after a snapshot is loaded.
  */
 public final class CapacityIndex {
-    /** All zones, as bits. */
+    /** The mask of all zones. */
     public static final long ALL_ZONES = -1L;
 
     static final int NONE = -1;
 
     private static final int FIRST_LEAVES = 16;
 
-    /** Says which of the workers that have capacity are taken. */
+    /** Decides whether a search accepts a worker that has enough capacity. */
     @FunctionalInterface
     public interface Filter {
         boolean accepts(int position);
@@ -26,10 +26,10 @@ public final class CapacityIndex {
     private long growths;
     private int visited;
 
-    /** Positions in use are below this. */
+    /** Number of positions in use. */
     private int positions;
 
-    /** The least power of two, of all that a tree can have, that covers them. */
+    /** The smallest power of two, at least FIRST_LEAVES, that covers the positions in use. */
     private int span = FIRST_LEAVES;
 
     private Filter filter;
@@ -45,12 +45,7 @@ public final class CapacityIndex {
         return mostMb;
     }
 
-    /**
-     * Sets what is free at a position; grows where it lies beyond the last.
-     *
-     * @param freeMb free memory, -1: closed, it takes nothing.
-     * @param ofZone its zone, 0 to 63.
-     */
+    /** Sets a position's capacity, growing the tree if necessary. -1 MB marks it as closed. */
     void set(final int position, final int freeMb, final long ofLabels, final int ofZone) {
         while (position >= leaves) {
             grow();
@@ -72,11 +67,11 @@ public final class CapacityIndex {
         labels[node] = labelBits;
         zones[node] = zoneBit;
         for (node >>= 1; node > 0 && join(node); node >>= 1) {
-            // Up to the first node that stays as it was.
+            // Propagate upwards until a node is unchanged.
         }
     }
 
-    /** From this position on none is in use any more; they are closed. */
+    /** Closes and removes all positions starting at {@code from}. */
     void cut(final int from) {
         while (positions > from) {
             set(positions - 1, NONE, 0, 0);
@@ -85,9 +80,8 @@ public final class CapacityIndex {
     }
 
     /**
-     * Searches go through the part of the tree that the positions in use need, however large it has
-     * been: they count against the steps of an entry, and have to be the same where the tree was
-     * made anew.
+     * Limits searches to the subtree in use. Searches count against the step budget, so they must
+     * cost the same in a tree that was rebuilt from a snapshot.
      */
     private void use(final int count) {
         positions = count;
@@ -97,7 +91,7 @@ public final class CapacityIndex {
         }
     }
 
-    /** Makes a node of its two below. @return whether it changed. */
+    /** Recomputes a node from its two children and returns whether it changed. */
     private boolean join(final int node) {
         final int left = node << 1;
         final int right = left + 1;
@@ -129,47 +123,36 @@ public final class CapacityIndex {
         }
     }
 
-    /**
-     * @return free memory of an open worker, -1 of a closed one.
-     */
+    /** Returns the free memory at the position, or -1 if it is closed. */
     public int freeMb(final int position) {
         return mostMb[leaves + position];
     }
 
-    /**
-     * @return most memory that is free on an open worker, -1: none is open.
-     */
+    /** Returns the most free memory on any open worker, or -1 if none is open. */
     public int mostFreeMb() {
         return mostMb[1];
     }
 
-    /**
-     * @return how often a position has come to have more capacity, or another zone or labels: while
-     *     it stays, what fitted nowhere fits nowhere.
-     */
+    /** Returns a count of capacity gains. While it is unchanged, a failed search stays failed. */
     public long growths() {
         return growths;
     }
 
-    /**
-     * @return nodes visited by searches since the last call.
-     */
+    /** Returns and resets the number of nodes that searches have visited. */
     public int takeVisited() {
         final int taken = visited;
         visited = 0;
         return taken;
     }
 
-    /**
-     * @return zones of the open workers, bit z for zone z.
-     */
+    /** Returns the mask of the open workers' zones. */
     public long zones() {
         return zones[1];
     }
 
     /**
-     * @return the first position from {@code from} on, and then from 0, with that capacity, all
-     *     those labels, in one of the zones, and accepted; -1: there is none.
+     * Returns the first accepted position with enough memory, all these labels and one of these
+     * zones, searching from {@code from} and wrapping around, or -1.
      */
     public int next(
             final int from,
@@ -211,10 +194,7 @@ public final class CapacityIndex {
         return left != NONE ? left : find((node << 1) + 1, first + half, half, from, until);
     }
 
-    /**
-     * @return the position with the most capacity of those that {@link #next} would find, the first
-     *     of equals; -1: there is none.
-     */
+    /** Like {@link #next}, but returns the first match with the most free memory, or -1. */
     public int mostFree(
             final int neededMb, final long labelBits, final long zoneBits, final Filter accepted) {
         want(neededMb, labelBits, zoneBits, accepted);

@@ -1,9 +1,8 @@
 package io.berth.placement.state;
 
 /**
- * Of each tenant, the functions that wait for capacity: those that are to be tried, and aside those
- * that were tried in vain since capacity last came free. Those for which capacity is being freed
- * come first, then as {@link RunnableFunctions} orders them.
+ * Per-tenant heaps of the functions that wait for capacity. Functions already tried since capacity
+ * was last freed are set aside. Prepaid starts come first, then the oldest call.
  */
 public final class CapacityWaiters extends LeftistHeap {
     private final PlacementState state;
@@ -37,7 +36,7 @@ public final class CapacityWaiters extends LeftistHeap {
         return isMadeA == isMadeB ? state.runnable.isOlder(a, b) : isMadeA;
     }
 
-    /** Puts a function into the one of the two where it belongs by its columns. */
+    /** Adds the function to the main or the set-aside heap, according to its wait stamp. */
     public void restore(final int function) {
         if (functions.get(function, FunctionTable.WAIT_STAMP)
                 == tenants.get(ownerOf(function), TenantTable.TRIED_STAMP)) {

@@ -1,14 +1,15 @@
 package io.berth.placement.state;
 
 /**
- * Layout of ids (rule 1): cell epoch (bits 56 to 62), generation (bits 20 to 55, from 1), index;
- * and of tokens (rule 2): cell epoch, counter. 0 is none. Tokens compare as plain {@code long}s.
+ * The bit layout of IDs and tokens. An ID (rule 1) is cluster epoch (bits 56 to 62), generation
+ * (bits 20 to 55, from 1) and index. A token (rule 2) is cluster epoch and counter, and compares as
+ * a plain {@code long}. 0 means none.
  */
 public final class CellIds {
-    /** An index whose generation came to this is never used again. */
+    /** An index whose generation reaches this value is never reused. */
     static final long MAX_GENERATION = (1L << 36) - 1;
 
-    /** Indices are below this, so no table can be larger. */
+    /** Maximum size of any table, set by the 20 index bits. */
     public static final int MAX_INDICES = 1 << 20;
 
     private static final int EPOCH_SHIFT = 56;

@@ -4,8 +4,8 @@ import io.berth.wire.Drafts;
 import java.util.function.Consumer;
 
 /**
- * Settings of a cell, set once by a logged command, so that every node decides by the same ones
- * (rule 33). Durations in nanoseconds, bounds are counts of records.
+ * A cluster's settings, set once through the Raft log so that all nodes agree (rule 33). Table
+ * bounds are numbers of records.
  */
 public record CellSettings(
         long seed,
@@ -46,12 +46,12 @@ public record CellSettings(
         return Drafts.record(CellSettings.class, draft);
     }
 
-    /** The same with what this changes. */
+    /** Returns a copy with the given changes applied. */
     public CellSettings with(final Consumer<Draft> change) {
         return Drafts.changed(this, new Draft(), change);
     }
 
-    /** Settings on their way to be others. */
+    /** A mutable copy of the settings, initialised with the defaults. */
     public static final class Draft {
         public long seed;
         public long secretKeyHigh;

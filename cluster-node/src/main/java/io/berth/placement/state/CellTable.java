@@ -5,10 +5,10 @@ import io.berth.schemas.snapshot.CellEncoder;
 import io.berth.schemas.snapshot.FairSharesEncoder;
 
 /**
- * The one record of counters, cursors and heads of lists that belong to the cell as a whole.
+ * The single record of cluster-wide counters, cursors and list heads.
  *
- * <p>Each entry looks whether these lists are empty. So it reads their heads here: their columns
- * are constants to the compiler, those of an {@link IndexList} are not.
+ * <p>Every log entry checks whether the lists are empty by reading their heads here, because the
+ * JIT treats these columns as constants, unlike those of an {@link IndexList}.
  */
 public final class CellTable extends RecordTable {
     private static final RowLayout ROW = new RowLayout(new CellEncoder());
@@ -16,13 +16,12 @@ public final class CellTable extends RecordTable {
     /** Cluster time (rule 7). */
     static final LongColumn CLUSTER_TIME_NS = ROW.word("clusterTimeNs");
 
-    /** Timestamp of the entry before. */
+    /** Timestamp of the most recent log entry. */
     static final LongColumn LAST_TIMESTAMP_NS = ROW.word("lastTimestampNs");
 
-    /** Current leadership term. */
     public static final LongColumn LEADERSHIP_TERM_ID = ROW.word("leadershipTermId");
 
-    /** Last fencing token issued, without the cell epoch. */
+    /** Last fencing token issued, without the cluster epoch. */
     public static final LongColumn TOKEN_COUNTER = ROW.word("tokenCounter");
 
     /** Last registration epoch issued. */
@@ -34,7 +33,6 @@ public final class CellTable extends RecordTable {
     /** Cluster time for which the newest timer is armed. */
     public static final LongColumn ARMED_AT_NS = ROW.word("armedAtNs");
 
-    /** State of the random generator. */
     public static final LongColumn RANDOM_STATE = ROW.word("randomState");
 
     /** Memory of ACTIVE workers. */
@@ -61,7 +59,7 @@ public final class CellTable extends RecordTable {
     /** Invocations lost so far. */
     public static final LongColumn LOST = ROW.word("lost");
 
-    /** Differences between a report and the state that were put right so far. */
+    /** Number of corrected differences between workers' reports and the state. */
     public static final LongColumn REPAIRS = ROW.word("repairs");
 
     /** Entries so far that had no effect. */
@@ -73,104 +71,96 @@ public final class CellTable extends RecordTable {
     /** Bit z: zone z is evacuated. */
     public static final LongColumn EVACUATED_ZONES = ROW.word("evacuatedZones");
 
-    /** Last number given to an invocation that entered a queue. */
+    /** The arrival number of the newest invocation. */
     public static final LongColumn ARRIVAL_COUNTER = ROW.word("arrivalCounter");
 
-    /** Round of deficit round robin. */
+    /** The current round of deficit round robin. */
     public static final LongColumn ROUND = ROW.word("round");
 
-    /** Times that capacity came free or idle sandboxes appeared. */
+    /** A counter that advances whenever a new capacity scan begins. */
     public static final LongColumn CAPACITY_STAMP = ROW.word("roomStamp");
 
-    /** Digest of what the walk of a digest mark has seen. */
+    /** The partial hash of the running digest walk. */
     public static final LongColumn MARK_HASH = ROW.word("markHash");
 
-    /** Session that is told the digest of the walk. */
+    /** The session that receives the result of the digest walk. */
     public static final LongColumn MARK_SESSION = ROW.word("markSession", NO_SESSION);
 
-    /** Correlation of the newest digest mark. */
+    /** Correlation ID of the newest digest mark. */
     public static final LongColumn MARK_CORRELATION = ROW.word("markCorrelation");
 
-    /** Since when capacity is gathered and let go in turn. */
+    /** Start of the current cycle of gathering capacity and pausing. */
     public static final LongColumn GATHER_BASE_NS = ROW.word("gatherBaseNs");
 
     /** When capacity was last gathered. */
     public static final LongColumn GATHER_SEEN_NS = ROW.word("gatherSeenNs");
 
-    /** Deadline of the evacuation of each zone; 0: none. */
+    /** Each zone's evacuation deadline, or 0 for none. */
     public static final LongColumn[] EVACUATED_UNTIL_NS =
             ROW.words("evacuatedUntilNs", Limits.MAX_ZONE + 1);
 
-    /** Cell epoch (rule 2). */
+    /** Cluster epoch (rule 2). */
     public static final IntColumn CELL_EPOCH = ROW.int32("cellEpoch");
 
-    /** 1: a timer is armed. */
+    /** 1 if the cluster timer is armed. */
     public static final IntColumn TIMER_ARMED = ROW.int32("timerArmed");
 
-    /** Tenants with freed slots, first. */
+    /** Head of the list of tenants that have functions to serve. */
     public static final IntColumn TENANT_WORK_HEAD = ROW.index("tenantWorkHead");
 
-    /** Tenants with freed slots, last. */
     static final IntColumn TENANT_WORK_TAIL = ROW.index("tenantWorkTail");
 
-    /** Functions that wait for capacity. */
+    /** Number of functions that wait for capacity. */
     public static final IntColumn CAPACITY_WAITERS = ROW.int32("capacityWaiters");
 
-    /** Workers with a sweep under way, first. */
+    /** Head of the list of workers with a running sweep. */
     public static final IntColumn SWEEP_HEAD = ROW.index("sweepHead");
 
-    /** Workers with a sweep under way, last. */
     static final IntColumn SWEEP_TAIL = ROW.index("sweepTail");
 
-    /** Clients with a sweep under way, first. */
+    /** Head of the list of clients with a running sweep. */
     public static final IntColumn CLIENT_SWEEP_HEAD = ROW.index("clientSweepHead");
 
-    /** Clients with a sweep under way, last. */
     static final IntColumn CLIENT_SWEEP_TAIL = ROW.index("clientSweepTail");
 
-    /** Invocations that wait. */
+    /** Number of queued invocations. */
     public static final IntColumn QUEUED = ROW.int32("queued");
 
-    /** Slots held. */
+    /** Number of held slots. */
     public static final IntColumn IN_FLIGHT = ROW.int32("inFlight");
 
-    /** Functions that miss provisioned sandboxes, first. */
+    /** Head of the list of functions that lack provisioned sandboxes. */
     public static final IntColumn PROVISION_HEAD = ROW.index("provisionHead");
 
-    /** Functions that miss provisioned sandboxes, last. */
     static final IntColumn PROVISION_TAIL = ROW.index("provisionTail");
 
-    /** Functions whose provisioned sandboxes wait for capacity, first. */
+    /** Head of the list of functions whose provisioned sandboxes wait for capacity. */
     static final IntColumn PROVISION_WAIT_HEAD = ROW.index("provisionWaitHead");
 
-    /** Functions whose provisioned sandboxes wait for capacity, last. */
     static final IntColumn PROVISION_WAIT_TAIL = ROW.index("provisionWaitTail");
 
-    /** Functions whose provisioned sandboxes wait for capacity and are still to be tried. */
+    /** Number of functions waiting for provisioning capacity that are due for a retry. */
     public static final IntColumn PROVISION_CREDITS = ROW.int32("provisionCredits");
 
-    /** Functions whose provisioned sandboxes wait for capacity. */
+    /** Number of functions whose provisioned sandboxes wait for capacity. */
     public static final IntColumn PROVISION_WAITERS = ROW.int32("provisionWaiters");
 
-    /** Next worker that is brought in line with the evacuated zones; -1: all are. */
+    /** The next worker to check against the evacuated zones, or -1 when done. */
     public static final IntColumn ZONE_CURSOR = ROW.int32("zoneCursor", -1);
 
-    /** Next function whose queue is tried again under the new policy; -1: all are. */
+    /** The next function that the policy sweep re-examines, or -1 when done. */
     public static final IntColumn POLICY_CURSOR = ROW.int32("policyCursor", -1);
 
-    /** Tenants that hold capacity. */
+    /** Number of tenants that are blocking others while they gather capacity. */
     public static final IntColumn HOLDERS = ROW.int32("holders");
 
-    /**
-     * 1: the scan of who waits for capacity goes on in the next entry, 2: and more has come free
-     * meanwhile.
-     */
+    /** 1 if the capacity scan continues in the next entry; 2 if it must also restart afterwards. */
     public static final IntColumn SCAN = ROW.int32("lookCut");
 
-    /** Part of the state that a walk of a digest mark is in, from 1; 0: no walk. */
+    /** The part of the state that the digest walk is in, from 1, or 0 if no walk is running. */
     public static final IntColumn MARK_PART = ROW.int32("markPart");
 
-    /** Record of the part that the walk comes to next. */
+    /** The digest walk's next record within the current part. */
     public static final IntColumn MARK_AT = ROW.int32("markAt");
 
     /**
@@ -179,48 +169,48 @@ public final class CellTable extends RecordTable {
      */
     public static final LongColumn HIGHEST_TOKEN_SHOWN = ROW.word("highestTokenShown");
 
-    /** Hellos of workers since the last raise that showed numbers never issued. */
+    /** Number of worker Hellos with a never-issued epoch or token since the last raise. */
     public static final LongColumn WORKER_PROOFS = ROW.word("workerProofs");
 
-    /** Hellos of clients since the last raise that showed numbers never issued. */
+    /** Number of client Hellos with a never-issued epoch or token since the last raise. */
     public static final LongColumn CLIENT_PROOFS = ROW.word("clientProofs");
 
-    /** Open invocations that raises have ended so far. */
+    /** Total open invocations abandoned by epoch raises. */
     public static final LongColumn GIVEN_UP_INVOCATIONS = ROW.word("givenUpInvocations");
 
-    /** Sandboxes that raises have given up so far. */
+    /** Total sandboxes abandoned by epoch raises. */
     public static final LongColumn GIVEN_UP_SANDBOXES = ROW.word("givenUpSandboxes");
 
-    /** Cluster time from which workers are let in after a raise. */
+    /** Cluster time from which workers may register after an epoch raise. */
     public static final LongColumn SETTLED_AT_NS = ROW.word("settledAtNs");
 
-    /** Nothing is issued below this epoch; at most the current one: not held. */
+    /** After a restore, the epoch that must be reached before IDs are issued again. */
     public static final IntColumn HELD_EPOCH = ROW.int32("heldEpoch");
 
-    /** Highest epoch that a refused Hello showed since the last raise. */
+    /** Highest epoch in a rejected Hello since the last raise. */
     public static final IntColumn HIGHEST_EPOCH_SHOWN = ROW.int32("highestEpochShown");
 
-    /** Times that the cell epoch was raised. */
+    /** Number of times that the cluster epoch was raised. */
     public static final IntColumn RAISES = ROW.int32("raises");
 
-    /** Next client and worker of a former epoch to be let go; -1: all are. */
+    /** The next client and worker index that an epoch raise drops, or -1 when done. */
     public static final IntColumn RAISE_CURSOR = ROW.int32("raiseCursor", -1);
 
     static {
         ROW.derived();
     }
 
-    /** First of the tenants that may have a use for free capacity. */
+    /** Root of the heap of tenants that may be able to use free capacity. */
     static final IntColumn QUEUE_ROOT = ROW.index();
 
-    /** First of the tenants that are skipped until capacity comes free. */
+    /** Root of the heap of tenants that are skipped until capacity is freed. */
     static final IntColumn SKIPPED_ROOT = ROW.index();
 
     static {
         ROW.sinceLevel(2, new BookingCellEncoder());
     }
 
-    /** Runs so far that began under a booking after its first. */
+    /** Total booked runs started, excluding each booking's first. */
     public static final LongColumn LATER_RUNS = ROW.word("laterRuns");
 
     /** Runs so far under bookings that ended COMPLETED. */
@@ -229,17 +219,17 @@ public final class CellTable extends RecordTable {
     /** Runs so far under bookings that ended otherwise. */
     public static final LongColumn BOOKED_FAILED = ROW.word("bookedFailed");
 
-    /** By so much an operator has raised the lease above that of the settings. */
+    /** The amount by which an operator has extended the configured worker lease. */
     public static final LongColumn LEASE_EXTRA_NS = ROW.word("leaseExtraNs");
 
     static {
         ROW.sinceLevel(3, new FairSharesEncoder());
     }
 
-    /** Until this cluster time a tenant gathers room from sandboxes that others would keep. */
+    /** Cluster time until which out-of-turn sandbox reuse is suspended (rule 60). */
     public static final LongColumn TURNS_UNTIL_NS = ROW.word("turnsUntilNs");
 
-    /** The one row, for every entry reads much of it. */
+    /** The only row, cached because every log entry reads it often. */
     private final long[] row;
 
     public CellTable() {

@@ -10,16 +10,15 @@ public final class ClientTable extends RecordTable {
     /** Current session. */
     public static final LongColumn SESSION_ID = ROW.word("sessionId", NO_SESSION);
 
-    /** Principal that it is bound to. */
+    /** Hash of the principal to which the client is bound. */
     public static final LongColumn PRINCIPAL_HASH = ROW.word("principalHash");
 
-    /** Nonce of the Hello that made the record, upper half. */
+    /** Nonce of the Hello that created the client, upper half. */
     public static final LongColumn NONCE_HIGH = ROW.word("nonceHigh");
 
-    /** Nonce of the Hello that made the record, lower half. */
     public static final LongColumn NONCE_LOW = ROW.word("nonceLow");
 
-    /** Its deadline; 0: none. */
+    /** End of the client's grace period, or 0 for none. */
     static final LongColumn DEADLINE_NS = ROW.word();
 
     /** First request slot. */
@@ -31,16 +30,15 @@ public final class ClientTable extends RecordTable {
     /** Open invocations. */
     public static final IntColumn OPEN = ROW.int32("open");
 
-    /** 0: stays, 1: grace over, 2: said goodbye. */
+    /** 0 if the client is staying, 1 if its grace period is over, 2 if it said goodbye. */
     public static final IntColumn LEAVING = ROW.bits("leaving", 2);
 
-    /** Previous in the list of clients with a sweep. */
+    /** Link in the list of clients with a running sweep. */
     static final IntColumn SWEEP_PREVIOUS = ROW.index("sweepPrevious");
 
-    /** Next in the list of clients with a sweep. */
     static final IntColumn SWEEP_NEXT = ROW.index("sweepNext");
 
-    /** 1: in that list. */
+    /** 1 if the client has a running sweep. */
     public static final IntColumn SWEEPING = ROW.bits("sweeping", 1);
 
     /** Next request slot of the sweep. */
@@ -50,17 +48,17 @@ public final class ClientTable extends RecordTable {
         ROW.derived();
     }
 
-    /** Where its deadline is in the heap. */
+    /** Position of the client's deadline in the heap. */
     static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static {
         ROW.sinceLevel(2, new BookingClientsEncoder());
     }
 
-    /** Calls that wait in the client, as it last told. No decision depends on it. */
+    /** Number of calls waiting inside the client, as last reported. Affects no decision. */
     public static final IntColumn HELD_CALLS = ROW.int32("heldCalls");
 
-    /** Cluster time until which these are shown; 0: there are none. */
+    /** Cluster time until which {@link #HELD_CALLS} is shown, or 0 if there are none. */
     public static final LongColumn HELD_UNTIL_NS = ROW.word("heldUntilNs");
 
     ClientTable() {

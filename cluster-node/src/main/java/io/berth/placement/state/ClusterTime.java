@@ -1,8 +1,8 @@
 package io.berth.placement.state;
 
 /**
- * Cluster time (rule 7): each entry moves it by at most one second and never back; the first entry
- * of a term not at all.
+ * Cluster time (rule 7), which never goes back and advances by at most one second per log entry.
+ * The first entry of a term does not advance it.
  */
 public final class ClusterTime {
     /** The most that one entry advances cluster time. */
@@ -22,8 +22,7 @@ public final class ClusterTime {
         final long last = cell.get(CellTable.LAST_TIMESTAMP_NS);
         if (timestampNs > last) {
             final long step = timestampNs - last;
-            // A difference that does not fit in 63 bits is negative here and surely above the
-            // largest step.
+            // A negative step has overflowed, so it certainly exceeds the maximum.
             cell.set(
                     CellTable.CLUSTER_TIME_NS,
                     nowNs() + (step < 0 || step > MAX_STEP_NS ? MAX_STEP_NS : step));
@@ -35,7 +34,7 @@ public final class ClusterTime {
         cell.set(CellTable.LAST_TIMESTAMP_NS, timestampNs);
     }
 
-    /** The leader's clock at the current entry, since 1970: to be shown, never to decide by. */
+    /** Returns the current entry's wall-clock time since 1970. For display, never for decisions. */
     public long timestampNs() {
         return cell.get(CellTable.LAST_TIMESTAMP_NS);
     }

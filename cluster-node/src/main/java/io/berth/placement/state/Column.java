@@ -1,27 +1,19 @@
 package io.berth.placement.state;
 
 /**
- * A column of a {@link RecordTable}: some bits in one word of each row. Declared as static final
- * records, columns are constants to the compiler, so that nothing is looked up to read a row.
+ * A column of a {@link RecordTable}: a bit field in one word of each row. Columns are static final
+ * records, which the JIT treats as constants, so reading a row needs no lookup.
  */
 sealed interface Column permits IntColumn, LongColumn {
-    /**
-     * @return which word of the row.
-     */
+    /** Returns the index of the row's word that holds this column. */
     int word();
 
-    /**
-     * @return bits that a field needs to hold any value.
-     */
+    /** Returns the number of bits needed for any value of this column. */
     int bits();
 
-    /**
-     * @return the value in that word.
-     */
+    /** Extracts this column's value from the word. */
     long in(long word);
 
-    /**
-     * @return the word with another value.
-     */
+    /** Returns the word with this column set to the value. */
     long with(long word, long value);
 }

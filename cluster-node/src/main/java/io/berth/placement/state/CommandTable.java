@@ -7,16 +7,15 @@ import io.berth.schemas.snapshot.SharedCommandsEncoder;
 public final class CommandTable extends RecordTable {
     private static final RowLayout ROW = new RowLayout(new CommandsEncoder());
 
-    /** Number for the incarnation of the worker, from 1. */
+    /** Sequence number within the worker's incarnation, from 1. */
     public static final LongColumn NUMBER = ROW.word("number");
 
-    /** Id of the sandbox. */
     public static final LongColumn SANDBOX_ID = ROW.word("sandboxId");
 
-    /** Fencing token; 0: none. */
+    /** Fencing token, or 0 for none. */
     public static final LongColumn TOKEN = ROW.word("token");
 
-    /** When it was last sent. */
+    /** Cluster time when the command was last sent. */
     public static final LongColumn SENT_AT_NS = ROW.word("sentAtNs");
 
     /** 1: start, 2: stop, 3: revoke, 4: cancel, 5: recall, 6: keep. */
@@ -25,10 +24,9 @@ public final class CommandTable extends RecordTable {
     /** Index of the worker. */
     public static final IntColumn WORKER = ROW.index("worker");
 
-    /** Previous in the list of its worker. */
+    /** Link in the worker's list of commands. */
     static final IntColumn LIST_PREVIOUS = ROW.int32("listPrevious", NONE);
 
-    /** Next in the list of its worker. */
     static final IntColumn LIST_NEXT = ROW.int32("listNext", NONE);
 
     static {

@@ -4,18 +4,14 @@ import io.berth.wire.SplitMix;
 import java.util.Arrays;
 
 /**
- * Deadlines of the records of one table, at most one of each, which is a column of its row: a heap
- * by (key, index) in which every record has four others below it, beside the row and in chunks, so
- * that growing moves nothing.
+ * A chunked 4-ary heap of one table's deadlines, at most one per record, ordered by (key, index).
  *
- * <p>A deadline that moves later stays where it is: its key is then smaller than it, and is put
- * right when it comes to the top. So the deadline of a sandbox that is used again and again costs
- * no more than writing its row. Which keys there are is part of the state, as the cluster timer
- * goes by the smallest; the order in which they lie in the heap is not, since what comes out
- * depends on keys and indices alone.
+ * <p>Postponing a deadline only writes the row; the stale heap key is corrected when it reaches the
+ * top. The keys are part of the state, because the cluster timer follows the smallest. Their layout
+ * in the heap is not, as it does not affect the order of removal.
  */
 public final class DeadlineHeap {
-    /** The column where there is no deadline. */
+    /** The column value of a record without a deadline. */
     static final long NEVER = 0;
 
     private static final int CHUNK_BITS = 12;
@@ -32,10 +28,7 @@ public final class DeadlineHeap {
 
     private int size;
 
-    /**
-     * @param column of the deadline.
-     * @param placeColumn of where a record that has one is in the heap: derived, an index.
-     */
+    /** Creates a heap. {@code placeColumn} is a derived index column for heap positions. */
     public DeadlineHeap(
             final RecordTable table, final LongColumn column, final IntColumn placeColumn) {
         this.table = table;
@@ -47,9 +40,7 @@ public final class DeadlineHeap {
         return size;
     }
 
-    /**
-     * @return the smallest key; {@link Long#MAX_VALUE} where there is none.
-     */
+    /** Returns the smallest key, or {@link Long#MAX_VALUE} if the heap is empty. */
     long firstKey() {
         return size == 0 ? Long.MAX_VALUE : keys[0][0];
     }
@@ -62,9 +53,7 @@ public final class DeadlineHeap {
         return table.get(owner, column);
     }
 
-    /**
-     * @return key of the record's deadline, {@link #NEVER} where it has none.
-     */
+    /** Returns the heap key of the record's deadline, or {@link #NEVER} if it has none. */
     public long keyOf(final int owner) {
         return deadlineNs(owner) == NEVER ? NEVER : keyAt(placeOf(owner));
     }
@@ -73,9 +62,7 @@ public final class DeadlineHeap {
         return table.isLive(owner);
     }
 
-    /**
-     * @return records that have deadlines are below this.
-     */
+    /** Returns an exclusive upper bound on the indices of records with deadlines. */
     public int highWater() {
         return table.highWater();
     }
@@ -104,11 +91,7 @@ public final class DeadlineHeap {
         }
     }
 
-    /**
-     * Takes the first one out where its key is its deadline, else puts its key right.
-     *
-     * @return whether it was taken out.
-     */
+    /** Removes the top and returns true, or corrects its stale key and returns false. */
     boolean takeFirst() {
         final int owner = firstOwner();
         final long deadlineNs = table.get(owner, column);
@@ -187,7 +170,7 @@ public final class DeadlineHeap {
         table.set(owner, placeColumn, at);
     }
 
-    // ---- snapshot and checks: places in the heap, 0 to size - 1
+    // ---- snapshots and checks: heap positions, 0 to size - 1
 
     long keyAt(final int at) {
         return keys[at >> CHUNK_BITS][at & CHUNK_MASK];
@@ -201,11 +184,7 @@ public final class DeadlineHeap {
         return table.get(owner, placeColumn);
     }
 
-    /**
-     * Appends what the heap of a snapshot has at its next place.
-     *
-     * @return whether it belongs there.
-     */
+    /** Appends an entry from a snapshot. Returns false if it is invalid or breaks heap order. */
     boolean restore(final int owner, final long key, final long deadlineNs) {
         if (!table.isLive(owner)
                 || table.get(owner, column) != NEVER
@@ -221,9 +200,7 @@ public final class DeadlineHeap {
         return true;
     }
 
-    /**
-     * @return a sum over keys and indices that no order changes; the deadlines are in the rows.
-     */
+    /** Returns an order-independent hash of keys and indices. The rows hold the deadlines. */
     long digest() {
         long sum = size;
         for (int i = 0; i < size; i++) {
@@ -234,7 +211,7 @@ public final class DeadlineHeap {
 
     // ---- growing
 
-    /** Makes a place for one more. */
+    /** Ensures capacity for one more entry. */
     private void ensure() {
         final int chunk = size >> CHUNK_BITS;
         if (chunk >= keys.length) {

@@ -3,12 +3,11 @@ package io.berth.placement.state;
 import java.util.Arrays;
 
 /**
- * Deadlines in (deadline, kind, index) order (rule 9): a heap for each kind, so that the many of
- * idle sandboxes, which hardly ever move, are not in the way of the few that come and go with every
- * invocation.
+ * All deadlines in (deadline, kind, index) order (rule 9). Each kind has its own heap, so that the
+ * many deadlines of idle sandboxes do not slow down the short-lived ones of invocations.
  */
 public final class DeadlineQueue {
-    /** Kinds, in the order in which they are given. */
+    /** Deadline kinds, in the order of the constructor's arguments. */
     public static final int INVOCATION = 1;
 
     public static final int SANDBOX = 2;
@@ -19,20 +18,20 @@ public final class DeadlineQueue {
     public static final int SUSPECT = 7;
     public static final int DRAIN = 8;
 
-    /** Nothing is due. */
+    /** Result of {@link #takeDue} when nothing is due. */
     public static final long NONE = RecordTable.NONE;
 
-    /** The first one was moved later and is where it belongs now: another call is needed. */
+    /** Result of {@link #takeDue} when it only re-sorted a postponed deadline: call it again. */
     public static final long PUT_RIGHT = -2;
 
     private static final int KIND_SHIFT = 32;
 
-    /** By kind, from 1. */
+    /** The heaps, indexed by kind, from 1. */
     private final DeadlineHeap[] heaps;
 
     private final long[] firstKeys;
 
-    /** The smallest of these, and the first kind that has it. */
+    /** The smallest key of all heaps, and the first kind that has it. */
     private long earliest = Long.MAX_VALUE;
 
     private int earliestKind;
@@ -44,9 +43,7 @@ public final class DeadlineQueue {
         Arrays.fill(firstKeys, Long.MAX_VALUE);
     }
 
-    /**
-     * @return kinds are below this.
-     */
+    /** Returns an exclusive upper bound on the kinds. */
     public int kinds() {
         return heaps.length;
     }
@@ -55,15 +52,12 @@ public final class DeadlineQueue {
         return heaps[kind];
     }
 
-    /**
-     * @return a time that is not later than the earliest deadline; {@link Long#MAX_VALUE} where
-     *     there is none.
-     */
+    /** Returns a lower bound on the earliest deadline, or {@link Long#MAX_VALUE} if none is set. */
     public long earliest() {
         return earliest;
     }
 
-    /** The first of this kind may be another. */
+    /** Updates the cached minimum after this kind's heap has changed. */
     private void firstChanged(final int kind) {
         final long key = heaps[kind].firstKey();
         if (key == firstKeys[kind]) {
@@ -89,13 +83,13 @@ public final class DeadlineQueue {
         earliestKind = first;
     }
 
-    /** Sets or moves the deadline of this kind that the record has. */
+    /** Sets or moves the record's deadline of this kind. */
     public void set(final int kind, final int owner, final long atNs) {
         heaps[kind].set(owner, atNs);
         firstChanged(kind);
     }
 
-    /** Takes it away, where there is one. */
+    /** Cancels the record's deadline of this kind, if it has one. */
     public void cancel(final int kind, final int owner) {
         heaps[kind].cancel(owner);
         firstChanged(kind);
@@ -105,15 +99,16 @@ public final class DeadlineQueue {
         return heaps[kind].deadlineNs(owner) != DeadlineHeap.NEVER;
     }
 
-    /** The deadline, which is set. */
+    /** Returns the record's deadline, which must be set. */
     public long deadlineNs(final int kind, final int owner) {
         return heaps[kind].deadlineNs(owner);
     }
 
     /**
-     * Takes out the first deadline where it is due.
+     * Removes the earliest deadline if it is due.
      *
-     * @return it, for {@link #kindOf} and {@link #ownerOf}, {@link #NONE}, or {@link #PUT_RIGHT}.
+     * @return a value for {@link #kindOf} and {@link #ownerOf}, {@link #NONE} or {@link
+     *     #PUT_RIGHT}.
      */
     public long takeDue(final long nowNs) {
         if (earliest > nowNs) {
@@ -137,11 +132,7 @@ public final class DeadlineQueue {
 
     // ---- snapshot
 
-    /**
-     * Appends a deadline of a snapshot to the heap of its kind.
-     *
-     * @return whether it belongs there.
-     */
+    /** Appends a deadline from a snapshot to its heap. Returns false if it is invalid. */
     boolean restore(final int kind, final int owner, final long key, final long deadlineNs) {
         if (kind < 1 || kind >= heaps.length || !heaps[kind].restore(owner, key, deadlineNs)) {
             return false;

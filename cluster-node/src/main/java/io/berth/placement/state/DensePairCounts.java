@@ -1,10 +1,9 @@
 package io.berth.placement.state;
 
 /**
- * Counts by pairs of indices below 2^20, most of them 1, in about five bytes a pair. A one-to-one
- * mix of the 40 bits of a pair gives the small table that it is in, which its entry need not say
- * again: 30 bits and a count of two are left. Counts from 3 on are kept beside, in {@link
- * PairCounts}. Like there, what comes or goes never moves more than one small table.
+ * Counts pairs of 20-bit indices in about five bytes per pair. A bijective mix of the pair's 40
+ * bits selects one of 1,024 small hash tables, so an entry needs only 30 key bits and a 2-bit
+ * count. Larger counts overflow into {@link PairCounts}. No update rehashes more than one table.
  */
 final class DensePairCounts {
     private static final int INDEX_BITS = 20;
@@ -16,7 +15,7 @@ final class DensePairCounts {
     private static final int COUNT_BITS = 2;
     private static final int COUNT_MASK = (1 << COUNT_BITS) - 1;
 
-    /** The entry's count where it is this or more, and kept beside. */
+    /** The saturated 2-bit count; any excess is kept in {@link #many}. */
     private static final int MANY = 3;
 
     private static final long FIRST_FACTOR = 0x9E3779B97FL;
@@ -29,15 +28,13 @@ final class DensePairCounts {
     /** Tables are at most seven eighths full, and grow by a quarter. */
     private static final int FULL_OF_EIGHT = 7;
 
-    /** By table: the rest of the mixed pair above its count, 0: the place is free. */
+    /** The hash tables. An entry is 30 key bits followed by the count, or 0 if free. */
     private final int[][] parts = new int[1 << PART_BITS][];
 
     private final int[] sizes = new int[1 << PART_BITS];
     private final PairCounts many = new PairCounts();
 
-    /**
-     * @return how often the pair was added and not removed.
-     */
+    /** Returns the pair's count. */
     int get(final int a, final int b) {
         final long mixed = mix(a, b);
         final int[] part = parts[partOf(mixed)];
@@ -69,7 +66,7 @@ final class DensePairCounts {
         }
     }
 
-    /** Takes back one {@link #add} of the pair. */
+    /** Undoes one {@link #add} of the pair. */
     void remove(final int a, final int b) {
         final long mixed = mix(a, b);
         final int number = partOf(mixed);
@@ -87,7 +84,7 @@ final class DensePairCounts {
         }
     }
 
-    /** One-to-one on 40 bits: odd factors and shifted differences can be undone. */
+    /** Mixes the pair bijectively: odd multipliers and xor-shifts are invertible on 40 bits. */
     private static long mix(final int a, final int b) {
         long pair = (long) a << INDEX_BITS | b;
         pair = (pair ^ pair >>> HALF_SHIFT) * FIRST_FACTOR & PAIR_MASK;
@@ -107,9 +104,7 @@ final class DensePairCounts {
         return (int) ((long) rest * length >>> REST_BITS);
     }
 
-    /**
-     * @return where the pair is, or the free place where it belongs.
-     */
+    /** Returns the pair's position, or the free position where it would be inserted. */
     private static int find(final int[] part, final int rest) {
         int at = homeOf(rest, part.length);
         while (part[at] != 0 && part[at] >>> COUNT_BITS != rest) {
@@ -118,7 +113,7 @@ final class DensePairCounts {
         return at;
     }
 
-    /** Moves those that lie behind the place that came free for want of a better one. */
+    /** Shifts later entries of the probe sequence back into a freed position. */
     private static void closeGap(final int[] part, final int freed) {
         final int length = part.length;
         int gap = freed;

@@ -2,50 +2,46 @@ package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.DeploymentEncoder;
 
-/** What is kept of a function or version beside its settings. From feature level 2 on. */
+/** Version numbers and rollback data of functions and versions. Exists from feature level 2. */
 public final class DeploymentTable extends RecordTable {
     private static final RowLayout ROW = new RowLayout(new DeploymentEncoder());
 
     /** Index of the function or published version. */
     public static final IntColumn FUNCTION = ROW.index("function");
 
-    /** Of a version: index of its function. */
+    /** For a version, the index of its function. */
     public static final IntColumn BASE = ROW.index("versionOf");
 
-    /** Of a version: its number; of a function: the last number given. */
+    /** For a version, its number; for a function, the last version number issued. */
     public static final IntColumn NUMBER = ROW.int32("number");
 
-    /** Of a version: sandboxes kept started, without those of aliases. */
+    /** For a version, its provisioned concurrency, excluding that of aliases. */
     public static final IntColumn PROVISIONED = ROW.int32("provisioned");
 
-    /** Changes of the function, its versions and aliases. */
+    /** Counter of changes to the function, its versions and its aliases. */
     public static final LongColumn REVISION = ROW.word("revision");
 
-    /** Correlation id of the last change that named a revision. */
+    /** Correlation ID of the last guarded change, for detecting retries. */
     public static final LongColumn LAST_CHANGE = ROW.word("lastChange");
 
-    /** What it ran before that, as SandboxKind; 0: nothing. */
+    /** SandboxKind of the previous deployment, or 0 if none. All FORMER columns describe it. */
     public static final IntColumn FORMER_KIND = ROW.int32("formerKind");
 
-    /** Memory of a sandbox then. */
     public static final IntColumn FORMER_MEMORY_MB = ROW.int32("formerMemoryMb");
 
-    /** Time limit then. */
     public static final LongColumn FORMER_TIMEOUT_NS = ROW.word("formerTimeoutNs");
 
-    /** First estimate of a start then. */
     public static final LongColumn FORMER_START_UP_NS = ROW.word("formerStartUpNs");
 
-    /** Labels required then, a bit each. */
+    /** The previous deployment's required labels, one bit each. */
     public static final LongColumn FORMER_LABELS = ROW.word("formerLabels");
 
-    /** Slots of a sandbox beyond the first then. */
+    /** The previous deployment's slots per sandbox, minus one. */
     public static final IntColumn FORMER_MORE_SLOTS = ROW.bits("formerMoreSlots", 6);
 
-    /** Code then. */
     public static final TextColumn FORMER_CODE = ROW.text("formerCode");
 
-    /** SHA-256 of what front ends keep of the function; empty: nothing. */
+    /** SHA-256 of the front ends' metadata document for the function, or empty if none. */
     public static final TextColumn DOCUMENT = ROW.text("document");
 
     DeploymentTable() {

@@ -1,25 +1,22 @@
 package io.berth.placement.state;
 
 /**
- * Which decisions a cell makes. A level comes into force with a term whose first entry names it, so
- * on every node at the same entry and again at each replay; it never goes back. A decision, a
- * digest or a snapshot that differs from what a released version makes of the same entries asks
- * {@link #isAtLeast}; below its level everything stays as it was.
+ * The set of features that a cluster has enabled. The first entry of a term raises the level, so it
+ * changes at the same entry on every node and in every replay; it never decreases. Any decision,
+ * digest or snapshot that differs from a released version's must check {@link #isAtLeast}.
  */
 public final class FeatureLevel {
-    /** What version 0.1 decides. */
+    /** The feature level of release 0.1. */
     public static final int FIRST = 1;
 
-    /** What this version decides where the cell lets it; new cells start with it. */
+    /** The highest level that this release supports; new clusters start with it. */
     public static final int NEWEST = 3;
 
     private int inForce = FIRST;
 
     FeatureLevel() {}
 
-    /**
-     * @return whether what came with this level is decided in the new way.
-     */
+    /** Returns whether the features of this level are enabled. */
     public boolean isAtLeast(final int level) {
         return inForce >= level;
     }
@@ -28,7 +25,7 @@ public final class FeatureLevel {
         return inForce;
     }
 
-    /** A lower one than before changes nothing. */
+    /** Raises the level, ignoring a lower value. */
     void raise(final int level) {
         inForce = Math.max(inForce, level);
     }

@@ -3,7 +3,7 @@ package io.berth.placement.state;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
 
-/** Counts made from the tables, kept up as records change and made again after a load. */
+/** Counts derived from the tables, updated incrementally and rebuilt after a snapshot load. */
 public final class FleetCounts {
     private static final int STATES = 8;
 
@@ -39,7 +39,7 @@ public final class FleetCounts {
         workerStates[to]++;
     }
 
-    /** A connected worker has its first unconfirmed command, or none any more. */
+    /** Adjusts the number of connected workers with unconfirmed commands. */
     public void unconfirmedChanged(final int by) {
         workersWithUnconfirmed += by;
     }
@@ -48,21 +48,17 @@ public final class FleetCounts {
         return workersWithUnconfirmed > 0;
     }
 
-    /**
-     * The sandboxes of a worker are about to come into the counts or to leave them, or all have.
-     */
+    /** Adjusts the number of workers whose sandboxes a sweep is recounting. */
     public void recountsChanged(final int by) {
         recountedWorkers += by;
     }
 
-    /**
-     * @return whether some sandboxes are counted no more, or not yet, as their workers are.
-     */
+    /** Returns whether some sandbox counts still lag behind their workers' states. */
     public boolean hasRecounts() {
         return recountedWorkers > 0;
     }
 
-    /** A worker has become suspect, or its time as one is over. */
+    /** Adjusts the number of suspect workers. */
     public void suspectsChanged(final int by) {
         suspectWorkers += by;
     }

@@ -34,7 +34,7 @@ public final class FleetCpu {
         }
     }
 
-    /** A function of the tenant has taken its first slot (1), or freed its last one (-1). */
+    /** Records that a function of the tenant took its first slot (1) or freed its last (-1). */
     public void functionActive(final int tenant, final int sign) {
         final int before = tenants.get(tenant, TenantTable.ACTIVE_FUNCTIONS);
         tenants.set(tenant, TenantTable.ACTIVE_FUNCTIONS, before + sign);
@@ -75,7 +75,7 @@ public final class FleetCpu {
                 / (isActive ? counted : counted + 1);
     }
 
-    /** Whether the sums equal those that {@code recounted} has. */
+    /** Returns whether the sums equal those of a fresh recount. */
     boolean isSameAs(final FleetCpu recounted, final int recountedTenants) {
         return reporting == recounted.reporting
                 && available == recounted.available

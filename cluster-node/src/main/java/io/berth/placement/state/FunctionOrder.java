@@ -52,7 +52,7 @@ public final class FunctionOrder {
         return true;
     }
 
-    /** Compares names as if a colon followed them, because the markers of pages have one there. */
+    /** Compares names as if followed by a colon, to match the format of pagination markers. */
     private static int compare(final Entry left, final Entry right) {
         if (left.tenant != right.tenant) {
             return Integer.compare(left.tenant, right.tenant);

@@ -6,15 +6,13 @@ import io.berth.schemas.snapshot.FunctionLoadsEncoder;
 
 /** Functions, their settings, counts, queue and sandboxes. */
 public final class FunctionTable extends RecordTable {
-    /** Of a function of which nothing has run. */
+    /** Value of {@link #IDLE_SINCE_NS} for a function that has never run. */
     public static final long NEVER_IDLE = -1;
 
     /** Value of {@link #RESERVED_CONCURRENCY} where none is reserved. */
     static final long NONE_RESERVED = 0xFFFF_FFFFL;
 
-    /**
-     * Values of {@link #WAITS}: for nothing, to be tried, for a slot of its tenant, for capacity.
-     */
+    /** Values of {@link #WAITS}: not waiting, ready to try, needs a tenant slot, needs capacity. */
     public static final int NOTHING = 0;
 
     public static final int RUNNABLE = 1;
@@ -41,76 +39,76 @@ public final class FunctionTable extends RecordTable {
     /** Index of its histogram of idle times. */
     public static final IntColumn HISTOGRAM = ROW.index("histogram");
 
-    /** Slots held. */
+    /** Number of held slots. */
     public static final IntColumn IN_FLIGHT = ROW.bits("inFlight", 21);
 
-    /** Idle sandboxes. */
+    /** Number of idle sandboxes. */
     public static final IntColumn IDLE = ROW.bits("idle", 21);
 
-    /** Sandboxes with a held slot, without lost ones. */
+    /** Number of sandboxes with a held slot, excluding lost ones. */
     public static final IntColumn BUSY = ROW.bits("busy", 21);
 
-    /** Starting sandboxes. */
+    /** Number of starting sandboxes. */
     public static final IntColumn STARTING = ROW.bits("starting", 21);
 
-    /** Invocations that wait. */
+    /** Number of queued invocations. */
     public static final IntColumn QUEUED = ROW.bits("queued", 21);
 
-    /** Sandboxes that count as provisioned. */
+    /** Number of sandboxes that count towards provisioned concurrency. */
     public static final IntColumn KEPT = ROW.bits("kept", 21);
 
-    /** Sandboxes that count as provisioned and are still starting. */
+    /** Number of {@link #KEPT} sandboxes that are still starting. */
     public static final IntColumn KEPT_STARTING = ROW.bits("keptStarting", 21);
 
-    /** Sandboxes in any state. */
+    /** Number of sandboxes in any state. */
     public static final IntColumn SANDBOXES = ROW.bits("sandboxes", 21);
 
-    /** Labels that a worker must carry, a bit each. */
+    /** Labels that a worker must have, one bit each. */
     public static final LongColumn LABELS = ROW.word("labels");
 
-    /** Most slots held, or {@link #NONE_RESERVED}. */
+    /** Slots guaranteed to the function and also its maximum, or {@link #NONE_RESERVED}. */
     public static final LongColumn RESERVED_CONCURRENCY = ROW.word("reservedConcurrency");
 
-    /** An idle sandbox is stopped after this. */
+    /** Idle time after which a sandbox is stopped. */
     public static final LongColumn KEEP_ALIVE_NS = ROW.word("keepAliveNs");
 
-    /** Moving average of run times; -1: none seen. */
+    /** Moving average of run times, or -1 before the first run. */
     public static final LongColumn AVERAGE_RUN_NS = ROW.word("averageRunNs", -1);
 
     /** Moving average of start-up times. */
     public static final LongColumn AVERAGE_START_NS = ROW.word("averageStartNs");
 
-    /** When its last slot was given back; -1: never. */
+    /** Cluster time when the function last released all its slots, or -1 if never. */
     public static final LongColumn IDLE_SINCE_NS = ROW.word("idleSinceNs", NEVER_IDLE);
 
-    /** When a sandbox is started ahead by the histogram; 0: never. */
+    /** Cluster time of the next prewarming start, or 0 for none. */
     public static final LongColumn PREWARM_AT_NS = ROW.word("prewarmAtNs");
 
-    /** Its deadline; 0: none. */
+    /** The function's timer deadline, or 0 for none. */
     static final LongColumn DEADLINE_NS = ROW.word();
 
-    /** Current version. */
+    /** Number of the current revision, which is unrelated to published versions. */
     public static final IntColumn VERSION = ROW.int32("version");
 
-    /** Sandboxes kept started. */
+    /** Provisioned concurrency: the number of sandboxes kept started. */
     public static final IntColumn PROVISIONED = ROW.int32("provisioned");
 
     /** Memory of a sandbox. */
     public static final IntColumn MEMORY_MB = ROW.bits("memoryMb", 25);
 
-    /** Time limit of a run. */
+    /** Timeout of a run. */
     public static final LongColumn TIMEOUT_NS = ROW.word("timeoutNs");
 
-    /** First estimate of a start. */
+    /** The configured initial estimate of the start-up time. */
     public static final LongColumn EXPECTED_START_UP_NS = ROW.word("expectedStartUpNs");
 
-    /** Pause after the last failed start; 0: none. */
+    /** Backoff after the last failed start, or 0 for none. */
     public static final LongColumn BACKOFF_NS = ROW.word("backoffNs");
 
     /** No start before this cluster time. */
     public static final LongColumn BACKOFF_UNTIL_NS = ROW.word("backoffUntilNs");
 
-    /** Grants so far beyond the provisioned sandboxes. */
+    /** Total grants that exceeded the provisioned concurrency. */
     public static final LongColumn SPILL_OVERS = ROW.word("spillOvers");
 
     /** Level of its scale-up bucket in sandbox-nanoseconds. */
@@ -125,98 +123,82 @@ public final class FunctionTable extends RecordTable {
     /** Cluster time of {@link #PROVISION_LEVEL}. */
     public static final LongColumn PROVISION_AT_NS = ROW.word("provisionAtNs");
 
-    /** Capacity or slot events that there had been when it was last looked at; -1: to be tried. */
+    /** The capacity or slot stamp at the function's last attempt, or -1 if it must be tried. */
     public static final LongColumn WAIT_STAMP = ROW.word("waitStamp");
 
-    /** Memory paid for by these {@link #PAID_STARTS}. */
+    /** Memory that the tenant was charged for the {@link #PAID_STARTS}. */
     public static final LongColumn PAID_MB = ROW.word("claimedMb");
 
-    /** What runs, as SandboxKind. */
+    /** The function's SandboxKind. */
     public static final IntColumn KIND = ROW.bits("kind", 8);
 
-    /** Bound of the waiting queue. */
+    /** Maximum number of queued invocations. */
     public static final IntColumn MAX_QUEUED = ROW.bits("maxQueued", 21);
 
-    /** 1: deleted, kept until nothing remains. */
+    /** 1 if deleted; the record is kept until its calls and sandboxes are gone. */
     public static final IntColumn DELETED = ROW.bits("deleted", 1);
 
-    /** First invocation that waits with priority 0. */
+    /** Heads and tails of the invocation queues for priorities 0 to 2. */
     static final IntColumn QUEUE_HEAD_0 = ROW.index("queueHead0");
 
-    /** Last invocation that waits with priority 0. */
     static final IntColumn QUEUE_TAIL_0 = ROW.index("queueTail0");
 
-    /** First invocation that waits with priority 1. */
     static final IntColumn QUEUE_HEAD_1 = ROW.index("queueHead1");
 
-    /** Last invocation that waits with priority 1. */
     static final IntColumn QUEUE_TAIL_1 = ROW.index("queueTail1");
 
-    /** First invocation that waits with priority 2. */
     static final IntColumn QUEUE_HEAD_2 = ROW.index("queueHead2");
 
-    /** Last invocation that waits with priority 2. */
     static final IntColumn QUEUE_TAIL_2 = ROW.index("queueTail2");
 
-    /** Own size of its scale-up rate; 0: as the policy says. */
+    /** Size of the function's scale-up bucket, or 0 for the policy's size. */
     public static final IntColumn SCALE_UP_SIZE = ROW.int32("scaleUpSize");
 
-    /** Low bits of the id of the worker of its last failed start since a good one; -1: none. */
+    /** Short ID of the worker of the last failed start, or -1 after a successful start. */
     public static final IntColumn LAST_FAILED_WORKER = ROW.int32("lastFailedWorker", NONE);
 
     /** Failed starts in a row. */
     public static final IntColumn FAILED_STARTS = ROW.int32("failedStarts");
 
-    /** 1: it has failed to start on two workers since its last good start. */
+    /** 1 if failed starts are blamed on the function itself, not on a worker. */
     public static final IntColumn FAILED_ELSEWHERE = ROW.bits("failedElsewhere", 1);
 
-    /**
-     * Failed starts that it has counted against the worker of the last one, since {@link
-     * #BLAMED_AT}.
-     */
+    /** Number of failed starts that the function has counted against its last failed worker. */
     public static final IntColumn BLAMED = ROW.int32("blamed");
 
-    /**
-     * {@link WorkerTable#CLEARINGS} of that worker then: what was counted before another clearing
-     * does not count there any more.
-     */
+    /** That worker's {@link WorkerTable#CLEARINGS} at the time; a later clearing voids BLAMED. */
     public static final IntColumn BLAMED_AT = ROW.int32("blamedAt");
 
-    /** Previous in the list of functions that miss provisioned sandboxes. */
+    /** Link in the list of functions that lack provisioned sandboxes. */
     static final IntColumn PROVISION_PREVIOUS = ROW.index("provisionPrevious");
 
-    /** Next in the list of functions that miss provisioned sandboxes. */
     static final IntColumn PROVISION_NEXT = ROW.index("provisionNext");
 
-    /** Whether it is in that list: 0 no, 1 to be tried, 2 waits for capacity. */
+    /** 0 if no provisioned sandbox is missing, 1 if due to be tried, 2 if waiting for capacity. */
     public static final IntColumn IN_PROVISION = ROW.bits("inProvision", 2);
 
-    /** First idle sandbox on a draining worker that waits for its replacement. */
+    /** Head of the list of idle sandboxes on draining workers that await replacements. */
     static final IntColumn LEAVING_HEAD = ROW.index("leavingHead");
 
-    /** Last idle sandbox on a draining worker that waits for its replacement. */
     static final IntColumn LEAVING_TAIL = ROW.index("leavingTail");
 
-    /** What it waits for. */
+    /** The function's scheduling state: NOTHING, RUNNABLE, SLOT or CAPACITY. */
     public static final IntColumn WAITS = ROW.bits("waits", 2);
 
-    /** Starts that are paid for and for which capacity is being freed. */
+    /** Number of starts already charged to the tenant, for which capacity is being freed. */
     public static final IntColumn PAID_STARTS = ROW.int32("claims");
 
-    /** Stops under way of sandboxes that free capacity for it. */
+    /** Number of evictions in progress on behalf of this function. */
     public static final IntColumn EVICTIONS = ROW.bits("evictions", 21);
 
-    /**
-     * 1: one of its waiting invocations has waited for too long since its queue was last empty, so
-     * that the newest is served first.
-     */
+    /** 1 if a call has waited too long since the queue was last empty, so the newest goes first. */
     public static final IntColumn STANDING = ROW.bits("standing", 1);
 
     static {
         ROW.derived();
     }
 
-    /** Where its deadline is in the heap. */
+    /** Position of the function's deadline in the heap. */
     static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static final IntColumn HEAP_LEFT = ROW.index();
@@ -231,38 +213,38 @@ public final class FunctionTable extends RecordTable {
         ROW.sinceLevel(2, new BookingFunctionsEncoder());
     }
 
-    /** As BookingMode. */
+    /** The function's BookingMode. */
     public static final IntColumn BOOKING_MODE = ROW.bits("bookingMode", 2);
 
-    /** Slots of a sandbox beyond the first. */
+    /** Slots per sandbox, minus one. */
     public static final IntColumn MORE_SLOTS = ROW.bits("moreSlots", 6);
 
-    /** Timestamp of the entry that deployed what it runs; 0: not known. */
+    /** Timestamp of the current deployment's log entry, or 0 if unknown. */
     public static final LongColumn DEPLOYED_AT_NS = ROW.word("deployedAtNs");
 
     static {
         ROW.derived();
     }
 
-    /** Open booking that was granted first. */
+    /** The oldest open booking. */
     static final IntColumn BOOKING_HEAD = ROW.index();
 
-    /** Open booking that was granted last. */
+    /** The newest open booking. */
     static final IntColumn BOOKING_TAIL = ROW.index();
 
-    /** Slots that bookings hold. */
+    /** Number of slots held by bookings. */
     public static final IntColumn BOOKED = ROW.bits(21);
 
-    /** Those that were running most of the time when their workers last told. */
+    /** Number of bookings that were mostly busy in their workers' last reports. */
     public static final IntColumn BOOKED_RUNNING = ROW.bits(21);
 
-    /** Bookings that are not open any more: no further run begins in their slots. */
+    /** Number of revoked bookings that still hold a slot but start no further run. */
     public static final IntColumn ENDING = ROW.bits(21);
 
-    /** Its record of {@link DeploymentTable}; none before it is needed. */
+    /** The function's row in {@link DeploymentTable}, or -1 until one is needed. */
     static final IntColumn DEPLOYMENT = ROW.index();
 
-    /** Of a published version: its function. */
+    /** For a published version, the index of its function; otherwise -1. */
     static final IntColumn BASE = ROW.index();
 
     /** Sum of {@link #IN_FLIGHT} over its published versions. */
@@ -271,7 +253,7 @@ public final class FunctionTable extends RecordTable {
     /** Sum of {@link #ENDING} over its published versions. */
     public static final IntColumn VERSIONS_ENDING = ROW.bits(21);
 
-    // A version has no versions: ends and links of their list share bits.
+    // A version has no versions itself, so the list's ends and links share columns.
     static final IntColumn VERSION_HEAD = ROW.index();
     static final IntColumn VERSION_TAIL = ROW.index();
     static final IntColumn VERSION_PREVIOUS = VERSION_TAIL;
@@ -286,22 +268,22 @@ public final class FunctionTable extends RecordTable {
     /** Millicores that one call needs; 0 until a worker has measured it. */
     public static final IntColumn CPU_SHARE = ROW.bits("cpuShare", 14);
 
-    /** 1 if its queue was left waiting for CPU when it was last served. */
+    /** 1 if the queue was left waiting for CPU when it was last served. */
     public static final IntColumn HELD_FOR_CPU = ROW.bits("heldForCpu", 1);
 
     /** Duration of a call that never waits for a CPU; 0 until a worker has measured it. */
     public static final LongColumn SOLO_RUN_NS = ROW.saved("soloRunNs", ROW.longBits(47));
 
-    /** When its queue first waited for CPU since it was last empty; 0 if it has not. */
+    /** When the queue first waited for CPU since it was last empty, or 0 if it has not. */
     public static final LongColumn CPU_WAIT_SINCE_NS = ROW.word("cpuWaitSinceNs");
 
-    /** When a run or start last ended during that wait. */
+    /** When a run or start last finished during the current wait for CPU. */
     public static final LongColumn PROGRESS_NS = ROW.word("progressNs");
 
-    /** The cluster time before which no sandbox is started to move it. */
+    /** Earliest cluster time for the next rebalancing start. */
     public static final LongColumn MOVE_AT_NS = ROW.word("moveAtNs");
 
-    /** Its neighbours in {@link PlacementState#idleFunctions}. */
+    /** Links in {@link PlacementState#idleFunctions}. */
     static final IntColumn IDLE_PREVIOUS = ROW.index("idlePrevious");
 
     static final IntColumn IDLE_NEXT = ROW.index("idleNext");
@@ -310,13 +292,13 @@ public final class FunctionTable extends RecordTable {
         super(ROW);
     }
 
-    /** Whether the function has slots of its own, with its versions; a deleted one has none. */
+    /** Returns whether the function (or a version's function) is live and reserves concurrency. */
     public boolean isReserved(final int function) {
         final int base = baseOf(function);
         return get(base, DELETED) == 0 && get(base, RESERVED_CONCURRENCY) != NONE_RESERVED;
     }
 
-    /** The function whose published version this is, else the function itself. */
+    /** Returns the function that a version belongs to, or the argument if it is not a version. */
     public int baseOf(final int function) {
         return isVersion(function) ? get(function, BASE) : function;
     }
@@ -325,24 +307,24 @@ public final class FunctionTable extends RecordTable {
         return get(function, BASE) != NONE;
     }
 
-    /** Whether it is a published version or has any: then others count against its reservation. */
+    /** Returns whether this is a version or has versions, which then share one reservation. */
     public boolean sharesLimit(final int function) {
         return isVersion(function) || get(function, VERSION_HEAD) != NONE;
     }
 
-    /** After a function come its versions, the oldest first, deleted ones too; then -1. */
+    /** Iterates from a function over its versions, oldest first, including deleted ones, to -1. */
     public int nextVersion(final int function) {
         return get(function, VERSION_NEXT);
     }
 
-    /** Adds to a sum over the versions of a function, if this is one of them. */
+    /** If this is a version, adds to a total that its function keeps over all versions. */
     public void addToBase(final int function, final IntColumn sum, final int more) {
         if (isVersion(function)) {
             add(get(function, BASE), sum, more);
         }
     }
 
-    /** Slots of a sandbox of the current version. */
+    /** Returns the number of slots per sandbox in the current revision. */
     public int perSandbox(final int function) {
         return 1 + get(function, MORE_SLOTS);
     }

@@ -2,12 +2,9 @@ package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.HistogramEncoder;
 
-/**
- * Histograms of idle times, one for each function that has one: {@value #COUNT} bins of a minute
- * with 16 bits each, four in a word, and how many idle times were longer: 496 bytes for each.
- */
+/** Idle-time histograms of 496 bytes each, with {@value #COUNT} one-minute bins of 16 bits. */
 public final class HistogramTable extends RecordTable {
-    /** Of the bins. */
+    /** Number of bins. */
     static final int COUNT = 240;
 
     public static final int MAX_COUNT = 0xFFFF;
@@ -22,10 +19,10 @@ public final class HistogramTable extends RecordTable {
     /** Idle times above the last bin. */
     public static final IntColumn OUT_OF_BOUNDS = ROW.bits("outOfBounds", 16);
 
-    /** Bin of the head, above it that of the tail plus 1; 0: not representative. */
+    /** {@code (tail bin + 1) << 8 | head bin}, or 0 if the histogram is not representative. */
     public static final IntColumn WINDOWS = ROW.bits("windows", 24);
 
-    /** Idle times of so many whole minutes, each 0 to {@value #MAX_COUNT}. */
+    /** Counts of idle times by whole minutes, each 0 to {@value #MAX_COUNT}. */
     public static final IntColumn[] BINS = ROW.bits("bins", 16, COUNT);
 
     public HistogramTable() {

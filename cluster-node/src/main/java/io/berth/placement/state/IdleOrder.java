@@ -5,16 +5,12 @@ import static io.berth.placement.state.RecordTable.NONE;
 import io.berth.wire.SplitMix;
 
 /**
- * The idle sandboxes of each worker in the order in which they make way: by worth, then least
- * recently used first, then by index. A treap whose links are columns, so that it allocates
- * nothing: an ordered binary tree that is also a heap by a mix of the indices, which keeps it as
- * flat as a random one. Adding, removing and finding the next one cost O(log n) expected. The shape
- * follows from what is in it alone, in whatever order it came.
+ * Each worker's idle sandboxes in eviction order: by worth, then least recent use, then index. It
+ * is an allocation-free treap whose priorities are hashed indices, so operations take expected
+ * O(log n) time and the shape depends only on the contents.
  *
- * <p>Those that have become idle last, at most {@link WorkerTable#MAX_RECENT} on a worker, are not
- * in the tree yet: the warm pool hands out the most recently used, which mostly are busy again
- * before anything makes way. They are put into it all at once, when there are more of them or when
- * the order is asked for.
+ * <p>Up to {@link WorkerTable#MAX_RECENT} recently idled sandboxes per worker stay outside the
+ * tree, because they are usually reused soon. They are inserted on overflow or by {@link #settle}.
  */
 public final class IdleOrder {
     private final WorkerTable workers;
@@ -29,7 +25,7 @@ public final class IdleOrder {
         return workers.get(worker, WorkerTable.IDLE) == 0;
     }
 
-    /** Puts all that are idle on the worker in order, before {@link #first} is asked. */
+    /** Inserts the worker's recently idled sandboxes into the tree. Call before {@link #first}. */
     public void settle(final int worker) {
         final int count = workers.get(worker, WorkerTable.RECENTS);
         for (int i = 0; i < count; i++) {
@@ -40,17 +36,13 @@ public final class IdleOrder {
         workers.set(worker, WorkerTable.RECENTS, 0);
     }
 
-    /**
-     * @return the one that makes way first of those that are in order, or -1.
-     */
+    /** Returns the first sandbox in the tree to evict, or -1. */
     public int first(final int worker) {
         final int root = workers.get(worker, WorkerTable.IDLE_ROOT);
         return root == NONE ? NONE : leftmost(root);
     }
 
-    /**
-     * @return the one in order that makes way after this one, or -1.
-     */
+    /** Returns the next sandbox in eviction order, or -1. */
     public int next(final int sandbox) {
         final int right = sandboxes.get(sandbox, SandboxTable.IDLE_RIGHT);
         if (right != NONE) {
@@ -73,7 +65,7 @@ public final class IdleOrder {
         return sandbox;
     }
 
-    /** Takes in a sandbox whose worth, time and token stay as they are until it is removed. */
+    /** Adds a sandbox. Its worth, idle time and token must not change until it is removed. */
     public void add(final int worker, final int sandbox) {
         workers.add(worker, WorkerTable.IDLE, 1);
         if (workers.get(worker, WorkerTable.RECENTS) == WorkerTable.MAX_RECENT) {
@@ -146,7 +138,7 @@ public final class IdleOrder {
         return isAbove(left, right) ? left : right;
     }
 
-    /** Lets a child take the place of its parent. */
+    /** Rotates a child into its parent's position. */
     private void rotateUp(final int worker, final int child, final int parent) {
         final int above = sandboxes.get(parent, SandboxTable.IDLE_PARENT);
         final int moved;
@@ -177,9 +169,7 @@ public final class IdleOrder {
         }
     }
 
-    /**
-     * @return whether a makes way before b.
-     */
+    /** Returns whether sandbox a is evicted before sandbox b. */
     boolean isBefore(final int a, final int b) {
         if (sandboxes.get(a, SandboxTable.WORTH) != sandboxes.get(b, SandboxTable.WORTH)) {
             return sandboxes.get(a, SandboxTable.WORTH) < sandboxes.get(b, SandboxTable.WORTH);

@@ -5,13 +5,11 @@ import static io.berth.placement.state.RecordTable.NO_SESSION;
 
 import io.berth.schemas.protocol.WorkerState;
 
-/** Makes what follows from the tables after a load: indexes by name, session and nonce, counts. */
+/** Rebuilds the derived indexes and counts after a snapshot is loaded. */
 final class IndexRebuilder {
     private IndexRebuilder() {}
 
-    /**
-     * @return whether the records fit together.
-     */
+    /** Rebuilds all derived state. Returns false if the records are inconsistent. */
     static boolean rebuild(final PlacementState state) {
         if (!areLabelsKnown(state) || !state.versions.rebuild()) {
             return false;

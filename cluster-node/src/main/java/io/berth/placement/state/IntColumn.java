@@ -3,9 +3,9 @@ package io.berth.placement.state;
 /**
  * A column of ints.
  *
- * @param shift of its lowest bit.
- * @param mask of its bits, before the shift.
- * @param bias what is added to a value to store it: 1 has room for {@link RecordTable#NONE}.
+ * @param shift position of the column's lowest bit.
+ * @param mask the column's bits, before shifting.
+ * @param bias added to a value before storing it; 1 allows {@link RecordTable#NONE}.
  */
 public record IntColumn(int word, int shift, long mask, int bias) implements Column {
     @Override

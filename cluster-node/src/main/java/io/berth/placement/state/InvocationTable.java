@@ -12,18 +12,18 @@ public final class InvocationTable extends RecordTable {
 
     public static final int PLACED = InvocationState.PLACED.value();
 
-    /** Values of {@link #BOOKING}; 0: it is none. */
+    /** Values of {@link #BOOKING}: not yet reported by the worker, or reported. 0 is no booking. */
     public static final int UNHEARD = 1;
 
     public static final int HEARD = 2;
 
-    /** Values of {@link #RECALL} of a booking; 0: it is not recalled. */
+    /** Value of {@link #RECALL} for a recalled booking; 0 means not recalled. */
     public static final int RECALLED = 1;
 
-    /** Its worker has said that it ends with the run that goes on. */
+    /** Value of {@link #RECALL} for a recalled booking that ends after its current run. */
     public static final int RUNS = 2;
 
-    /** Value of {@link #RECALL} of a waiting call. */
+    /** Value of {@link #RECALL} for a queued call that waits only briefly, for a recall. */
     public static final int BRIEFLY = 1;
 
     /** Values of {@link #CANCELLING}. */
@@ -33,99 +33,94 @@ public final class InvocationTable extends RecordTable {
 
     private static final RowLayout ROW = new RowLayout(new InvocationsEncoder());
 
-    /** Fencing token of its placement; 0: none. */
+    /** Fencing token of the placement, or 0 if not placed. */
     public static final LongColumn TOKEN = ROW.word("token");
 
-    /** Cluster time until which it must have begun. */
+    /** Cluster time by which the call must have started. */
     public static final LongColumn DEADLINE_AT_NS = ROW.word("deadlineAtNs");
 
-    /** When it first arrived. */
+    /** Cluster time of the invocation's arrival. */
     public static final LongColumn QUEUED_AT_NS = ROW.word("queuedAtNs");
 
-    /** When it was placed. */
+    /** Cluster time of the placement. */
     public static final LongColumn GRANTED_AT_NS = ROW.word("grantedAtNs");
 
-    /** Bytes of its payload. */
     public static final LongColumn PAYLOAD_LENGTH = ROW.word("payloadLength");
 
-    /** Number of its arrival, by which what waits is ordered; unique. */
+    /** Unique arrival sequence number, which orders queued invocations. */
     public static final LongColumn ARRIVAL_NUMBER = ROW.word("arrivalNumber");
 
-    /** Its deadline; 0: none. */
+    /** The invocation's timer deadline, or 0 for none. */
     public static final LongColumn DEADLINE_NS = ROW.word();
 
-    /** Index of its client; -1: detached. */
+    /** Index of the client, or -1 if detached. */
     public static final IntColumn CLIENT = ROW.index("client");
 
-    /** Index of its request slot; -1: detached. */
+    /** Index of the request slot, or -1 if detached. */
     public static final IntColumn REQUEST_SLOT = ROW.index("requestSlot");
 
     /** Index of its function. */
     public static final IntColumn FUNCTION = ROW.index("function");
 
-    /** Index of its sandbox; -1: none. */
+    /** Index of the sandbox, or -1 if not placed. */
     public static final IntColumn SANDBOX = ROW.index("sandbox");
 
-    /** As InvocationState. */
+    /** The InvocationState. */
     public static final IntColumn STATE = ROW.bits("state", 4);
 
-    /** 1: a Revoke was sent. */
+    /** 1 if a RevokeToken was sent. */
     public static final IntColumn REVOKING = ROW.bits("revoking", 1);
 
-    /** Whether the caller wants it ended, and a CancelRun was sent. */
+    /** WANTED_ENDED if the caller released the placement, CANCEL_SENT after a CancelRun, else 0. */
     public static final IntColumn CANCELLING = ROW.bits("cancelling", 2);
 
-    /** Flags of its Invoke. */
+    /** The flags of the Invoke request. */
     public static final IntColumn FLAGS = ROW.bits("flags", 8);
 
-    /** Priority class, 0 comes first. */
+    /** Priority class; 0 is the highest. */
     public static final IntColumn PRIORITY = ROW.bits("priority", 2);
 
-    /** Preferred zone; 255: any. */
+    /** Preferred zone, or 255 for any zone. */
     public static final IntColumn ZONE = ROW.bits("zone", 8);
 
-    /** As PlacementKind. */
+    /** The PlacementKind. */
     public static final IntColumn KIND = ROW.bits("kind", 4);
 
-    /** Previous in the queue of its function; of an open booking, of those of its function. */
+    /** Link in the function's queue or, for an open booking, in its list of bookings. */
     static final IntColumn QUEUE_PREVIOUS = ROW.index("queuePrevious");
 
-    /** Next in the queue of its function; of an open booking, of those of its function. */
     static final IntColumn QUEUE_NEXT = ROW.index("queueNext");
 
     static {
         ROW.derived();
     }
 
-    /** Where its deadline is in the heap. */
+    /** Position of the invocation's deadline in the heap. */
     public static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static {
         ROW.sinceLevel(2, new BookingsEncoder());
     }
 
-    /** Whether its placement is a booking, and its worker has told of it. */
+    /** 0 unless the placement is a booking; then UNHEARD until its worker reports it, or HEARD. */
     public static final IntColumn BOOKING = ROW.bits("booking", 2);
 
-    /** Whether the booking is recalled; 1 of a waiting call: it waits for a recall only. */
+    /** RECALLED or RUNS for a recalled booking, BRIEFLY for a briefly waiting call, else 0. */
     public static final IntColumn RECALL = ROW.bits("recall", 2);
 
-    /**
-     * The call for which the booking is recalled; of a waiting call, the booking that was recalled
-     * last for it; -1: none.
-     */
+    /** A booking's recalling call, or a queued call's most recently recalled booking; else -1. */
     public static final IntColumn RECALL_PEER = ROW.index("recallPeer");
 
-    /** The booking that was recalled before for the same call; -1: none. */
+    /** The booking that was recalled earlier for the same call, or -1. */
     public static final IntColumn NEXT_RECALL = ROW.index("nextRecall");
 
-    /** Last run number of which the worker of the booking has told. */
+    /** The booking's last run number as reported by its worker. */
     public static final IntColumn LAST_RUN = ROW.bits("lastRun", 31);
 
-    /** 1: it was running most of the time when its worker last told. */
+    /** 1 if the booking was mostly busy in its worker's last report. */
     public static final IntColumn RUNNING = ROW.bits("running", 1);
 
-    /** 1: the booking was granted beyond the provisioned sandboxes. */
+    /** 1 if the booking exceeded the provisioned concurrency when it was granted. */
     public static final IntColumn SPILLED = ROW.bits("spilled", 1);
 
     /** Number of its slot in its sandbox. */
@@ -135,17 +130,16 @@ public final class InvocationTable extends RecordTable {
         ROW.derived();
     }
 
-    /** Previous of the open bookings of its tenant. */
+    /** Link in the tenant's list of open bookings. */
     static final IntColumn TENANT_PREVIOUS = ROW.index();
 
-    /** Next of the open bookings of its tenant. */
     static final IntColumn TENANT_NEXT = ROW.index();
 
     static {
         ROW.sinceLevel(3, new InvocationLoadsEncoder());
     }
 
-    /** Millicores that it adds to the demand on its worker while it holds a slot. */
+    /** Millicores that the invocation adds to its worker's demand while it holds a slot. */
     public static final IntColumn CPU_CHARGE = ROW.bits("cpuCharge", 14);
 
     public InvocationTable() {

@@ -7,9 +7,7 @@ import static io.berth.placement.state.StateInvariants.holds;
 
 import io.berth.schemas.protocol.WorkerState;
 
-/**
- * Part of {@link StateInvariants}: provisioned sandboxes, the order of idle ones, and histograms.
- */
+/** Part of {@link StateInvariants}: provisioned sandboxes, eviction order and histograms. */
 final class KeepInvariants {
     private final PlacementState state;
     private final SandboxTable sandboxes;

@@ -5,20 +5,19 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The labels of the cell, each with a bit of its own, given out at first use and never taken back:
- * at most {@value #MAX_LABELS}. A text of labels separates them by commas; their order and
- * repetitions mean nothing.
+ * Assigns each of up to {@value #MAX_LABELS} labels a permanent bit on first use. A label list is
+ * comma-separated text in which order and duplicates do not matter.
  */
 public final class LabelNames {
     public static final int MAX_LABELS = 64;
 
-    /** Most labels in a text. */
+    /** Maximum number of labels in one list. */
     static final int MAX_IN_TEXT = 16;
 
-    /** Most bytes of a text, its commas counted, so that a page of 1 KiB has room for it. */
+    /** Maximum length of a label list, including commas, so that it fits a 1 KiB page. */
     public static final int MAX_TEXT_BYTES = 400;
 
-    /** Most bytes of a label. */
+    /** Maximum length of one label. */
     static final int MAX_BYTES = 32;
 
     private static final String SEPARATOR = ",";
@@ -33,15 +32,15 @@ public final class LabelNames {
         return names.get(bit);
     }
 
-    /** The next label, of a snapshot or new. */
+    /** Assigns the next bit to a label. */
     void add(final String name) {
         names.add(name);
     }
 
     /**
-     * @return whether it is empty or up to {@value #MAX_IN_TEXT} labels of 1 to {@value #MAX_BYTES}
-     *     characters a to z, 0 to 9 and {@code . _ = / -}, together at most {@value
-     *     #MAX_TEXT_BYTES}.
+     * Returns whether the text lists at most {@value #MAX_IN_TEXT} labels in {@value
+     * #MAX_TEXT_BYTES} bytes, each with 1 to {@value #MAX_BYTES} characters from {@code
+     * a-z0-9._=/-}.
      */
     public static boolean isValid(final String text) {
         if (text == null || text.length() > MAX_TEXT_BYTES) {
@@ -75,9 +74,7 @@ public final class LabelNames {
         return text.isEmpty() ? new String[0] : text.split(SEPARATOR);
     }
 
-    /**
-     * @return whether all labels of a valid text have bits, or find some that are left.
-     */
+    /** Returns whether enough bits remain for the new labels in a valid list. */
     public boolean hasRoomFor(final String text) {
         int added = 0;
         final String[] labels = split(text);
@@ -98,10 +95,7 @@ public final class LabelNames {
         return false;
     }
 
-    /**
-     * Gives new labels of a valid text their bits, for which there is room. @return the bits of
-     * all.
-     */
+    /** Returns a valid list's mask, assigning bits to new labels. Enough bits must remain. */
     public long bits(final String text) {
         long bits = 0;
         for (final String label : split(text)) {
@@ -115,16 +109,12 @@ public final class LabelNames {
         return bits;
     }
 
-    /**
-     * @return whether all these bits have been given out.
-     */
+    /** Returns whether all these bits have been assigned. */
     boolean areKnown(final long bits) {
         return names.size() == MAX_LABELS || bits >>> names.size() == 0;
     }
 
-    /**
-     * @return the labels with these bits in alphabetical order, separated by commas.
-     */
+    /** Returns the mask's labels in alphabetical order, separated by commas. */
     public String text(final long bits) {
         if (bits == 0) {
             return "";

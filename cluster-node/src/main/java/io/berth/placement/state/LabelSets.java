@@ -2,10 +2,7 @@ package io.berth.placement.state;
 
 import java.util.Arrays;
 
-/**
- * The sets of labels that the workers of the cell carry, those that are not dead, each set once
- * with the number of its workers: fleets have few. Made from the tables.
- */
+/** The distinct label sets of live workers, with a worker count each. Derived from the tables. */
 public final class LabelSets {
     private static final int FIRST_LENGTH = 8;
 
@@ -51,9 +48,7 @@ public final class LabelSets {
         return at;
     }
 
-    /**
-     * @return whether a worker carries all of these.
-     */
+    /** Returns whether any one worker has all these labels. */
     boolean isCovered(final long required) {
         for (int at = 0; at < size; at++) {
             if ((sets[at] & required) == required) {

@@ -3,15 +3,11 @@ package io.berth.placement.state;
 import static io.berth.placement.state.RecordTable.NONE;
 
 /**
- * Two heaps for each record of a table, its owner: one of the records of another table that are to
- * be tried next, and one of those that are set aside until something changes for the owner.
+ * Two allocation-free leftist heaps per owner record: items to try next, and items set aside until
+ * something changes for the owner. All operations, including merging, take logarithmic time.
+ * Removal order depends only on the unique keys, so the links are not part of the state.
  *
- * <p>Roots and links are columns, so that it allocates nothing. Every operation takes
- * logarithmically many steps, and two heaps become one in as many. The order in which records come
- * out depends on their unique keys alone, so the links are no part of the state.
- *
- * <p>A record is in one heap at a time. The key of one that is in a heap must not change: take it
- * out before and put it back after.
+ * <p>An item is in at most one heap, and its key must not change while it is there.
  */
 public abstract class LeftistHeap {
     private final RecordTable owners;
@@ -42,23 +38,17 @@ public abstract class LeftistHeap {
         this.rankColumn = rankColumn;
     }
 
-    /**
-     * @return whether one record comes out before another; never true both ways.
-     */
+    /** Returns whether item a precedes item b; never true in both directions. */
     abstract boolean isBefore(int a, int b);
 
     abstract int ownerOf(int item);
 
-    /**
-     * @return the first to be tried, or -1.
-     */
+    /** Returns the owner's next item to try, or -1. */
     public final int first(final int owner) {
         return owners.get(owner, firstColumn);
     }
 
-    /**
-     * @return the first of those set aside, or -1.
-     */
+    /** Returns the owner's first set-aside item, or -1. */
     public final int firstAside(final int owner) {
         return owners.get(owner, asideColumn);
     }
@@ -82,7 +72,7 @@ public abstract class LeftistHeap {
         owners.set(owner, rootColumn, remove(owners.get(owner, rootColumn), item));
     }
 
-    /** Those set aside are to be tried, all at once. */
+    /** Merges the owner's set-aside items back into the main heap. */
     public final void takeBack(final int owner) {
         final int aside = firstAside(owner);
         if (aside != NONE) {
@@ -91,7 +81,7 @@ public abstract class LeftistHeap {
         }
     }
 
-    /** Puts the record into the heap with this root, -1: an empty one. @return the new root. */
+    /** Adds the item to the heap with this root (-1 if empty) and returns the new root. */
     private int add(final int root, final int item) {
         items.set(item, leftColumn, NONE);
         items.set(item, rightColumn, NONE);
@@ -100,7 +90,7 @@ public abstract class LeftistHeap {
         return merge(root, item);
     }
 
-    /** Makes one heap of two. @return its root. */
+    /** Merges two heaps and returns the root. */
     private int merge(final int a, final int b) {
         if (a == NONE || b == NONE) {
             return a == NONE ? b : a;
@@ -114,7 +104,7 @@ public abstract class LeftistHeap {
         return first;
     }
 
-    /** Takes the record out of the heap with this root. @return the new root, -1: it is empty. */
+    /** Removes the item and returns the new root, or -1 if the heap is now empty. */
     private int remove(final int root, final int item) {
         final int parent = items.get(item, parentColumn);
         final int below = merge(items.get(item, leftColumn), items.get(item, rightColumn));
@@ -136,7 +126,7 @@ public abstract class LeftistHeap {
         return root;
     }
 
-    /** Puts the longer spine to the left. @return whether the rank of the record has changed. */
+    /** Moves the longer spine to the left and returns whether the item's rank changed. */
     private boolean level(final int item) {
         final int left = items.get(item, leftColumn);
         final int right = items.get(item, rightColumn);

@@ -1,6 +1,6 @@
 package io.berth.placement.state;
 
-/** Ranges of what peers and operators may ask, and how long to wait before a retry makes sense. */
+/** Valid ranges for requests from peers and operators, and suggested retry delays. */
 public final class Limits {
     static final long MIN_DURATION_NS = 1_000_000L;
     public static final long MAX_DURATION_NS = 24L * 3600 * 1_000_000_000L;
@@ -12,14 +12,14 @@ public final class Limits {
     public static final int MAX_ENDPOINT_BYTES = 64;
     public static final int MAX_WORKER_MEMORY_MB = 1 << 24;
 
-    /** What a sandbox has at most, 128 GiB: its row has 17 bits for it. */
+    /** Maximum memory of a sandbox, 128 GiB, because its column has 17 bits. */
     public static final int MAX_MEMORY_MB = 1 << 17;
 
     public static final int MAX_WORKER_SANDBOXES = 1 << 16;
     public static final int MAX_ZONE = 63;
     public static final int MAX_PER_SANDBOX = 64;
 
-    /** An Invoke that asks for no zone; so does every number above {@link #MAX_ZONE}. */
+    /** Requests no particular zone, as does every value above {@link #MAX_ZONE}. */
     public static final int ANY_ZONE = 255;
 
     public static final int MAX_SLOTS_PER_CLIENT = 4096;
@@ -39,9 +39,7 @@ public final class Limits {
         return ns >= MIN_DURATION_NS && ns <= MAX_DURATION_NS;
     }
 
-    /**
-     * @return whether it is a period of a rate: 1 ms to 1 h.
-     */
+    /** Returns whether the value is a valid rate period: 1 ms to 1 h. */
     static boolean isPeriod(final long ns) {
         return ns >= MIN_DURATION_NS && ns <= MAX_PERIOD_NS;
     }
@@ -59,17 +57,12 @@ public final class Limits {
         return value >= least && value <= most;
     }
 
-    /**
-     * @return whether the text has 1 to so many bytes of UTF-8, without control characters.
-     */
+    /** Returns whether the text is 1 to {@code maxBytes} UTF-8 bytes without control characters. */
     public static boolean isName(final String text, final int maxBytes) {
         return text != null && !text.isEmpty() && utf8Length(text) <= maxBytes;
     }
 
-    /**
-     * @return length in UTF-8, or a number above any bound where the text has control characters or
-     *     half a pair.
-     */
+    /** Returns the UTF-8 length, or MAX_VALUE for control characters or unpaired surrogates. */
     public static int utf8Length(final String text) {
         int bytes = 0;
         for (int i = 0; i < text.length(); i++) {

@@ -5,10 +5,7 @@ import static io.berth.placement.state.StateInvariants.equal;
 
 import io.berth.wire.CpuLoad;
 
-/**
- * Recounts the CPU demand on workers and the sums of {@link FleetCpu}: part of {@link
- * StateInvariants}.
- */
+/** Part of {@link StateInvariants}: the workers' CPU demand and the {@link FleetCpu} sums. */
 final class LoadInvariants {
     private LoadInvariants() {}
 

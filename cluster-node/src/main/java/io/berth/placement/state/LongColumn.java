@@ -1,11 +1,6 @@
 package io.berth.placement.state;
 
-/**
- * A column of longs: a whole word, or less of it for those that are never negative.
- *
- * @param shift of its lowest bit.
- * @param mask of its bits, before the shift.
- */
+/** A column of longs: a whole word or, for non-negative values, the masked bits at a shift. */
 public record LongColumn(int word, int shift, long mask) implements Column {
     @Override
     public int bits() {

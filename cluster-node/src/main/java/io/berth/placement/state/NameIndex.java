@@ -4,10 +4,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import org.agrona.collections.Object2IntHashMap;
 
-/**
- * Record by name, made from a table. Spread over many small maps, so that a name that comes never
- * moves more than one of them.
- */
+/** Maps names to record indices. Sharded, so that an insertion rehashes at most one small map. */
 public final class NameIndex {
     private static final int PARTS = 256;
     private static final int HASH_SHIFT = 24;
@@ -16,9 +13,7 @@ public final class NameIndex {
     @SuppressWarnings("unchecked")
     private final Object2IntHashMap<String>[] parts = new Object2IntHashMap[PARTS];
 
-    /**
-     * @return index of the record with this name, or -1.
-     */
+    /** Returns the index of the record with this name, or -1. */
     public int getValue(final String name) {
         final Object2IntHashMap<String> part = parts[partOf(name)];
         return part == null ? NONE : part.getValue(name);

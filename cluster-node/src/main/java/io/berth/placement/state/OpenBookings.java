@@ -6,15 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bookings that nobody has ended yet, those granted first at the head, and the shares of clients:
- * how many bookings of a function a client will have when all recalls are over. Made from the
- * tables.
+ * Lists the open bookings, oldest first, and counts each client's <em>share</em>: the bookings of a
+ * function that it will hold once all recalls complete. Derived from the tables.
  */
 public final class OpenBookings {
-    /** Of each function. */
+    /** Each function's open bookings. */
     public final IndexList ofFunction;
 
-    /** Of each tenant, over all its functions. */
+    /** Each tenant's open bookings. */
     public final IndexList ofTenant;
 
     private final InvocationTable invocations;
@@ -52,14 +51,12 @@ public final class OpenBookings {
         return size;
     }
 
-    /**
-     * @return whether there is any booking, open or not: without one no record is looked at.
-     */
+    /** Returns whether any booking exists, open or not, which lets callers skip row lookups. */
     public boolean areGranted() {
         return granted > 0;
     }
 
-    /** One more placement is a booking, or one less. */
+    /** Counts a booking as granted ({@code by} is 1) or finished (-1). */
     public void grantedChanged(final int booking, final int by) {
         final int function = invocations.get(booking, InvocationTable.FUNCTION);
         granted += by;
@@ -67,7 +64,7 @@ public final class OpenBookings {
         endingChanged(function, by);
     }
 
-    /** Those that are granted and not open. */
+    /** Adjusts the counts of ending bookings: those that are granted but no longer open. */
     private void endingChanged(final int function, final int by) {
         functions.add(function, FunctionTable.ENDING, by);
         functions.addToBase(function, FunctionTable.VERSIONS_ENDING, by);
@@ -79,17 +76,17 @@ public final class OpenBookings {
         }
     }
 
-    /** Slots that bookings hold, open or not. */
+    /** Returns the number of slots held by bookings, open or not. */
     public int granted() {
         return granted;
     }
 
-    /** Those that were running most of the time when their workers last told. */
+    /** Returns the number of bookings that were mostly busy in their workers' last reports. */
     public int running() {
         return running;
     }
 
-    /** Whether the booking is running most of the time, by the word of its worker. */
+    /** Records whether the worker reports the booking as mostly busy. */
     public void setRunning(final int booking, final boolean isRunning) {
         final int now = isRunning ? 1 : 0;
         runningChanged(booking, now - invocations.get(booking, InvocationTable.RUNNING));
@@ -104,22 +101,17 @@ public final class OpenBookings {
                 by);
     }
 
-    /**
-     * @return whether any booking is recalled, open or not.
-     */
+    /** Returns whether any booking, open or not, is being recalled. */
     public boolean areRecalled() {
         return recalled > 0;
     }
 
-    /** One more booking is recalled, or one less. */
+    /** Adjusts the number of recalled bookings. */
     public void recalledChanged(final int by) {
         recalled += by;
     }
 
-    /**
-     * @return whether the invocation is a booking that neither its client nor the balancer has
-     *     ended; a recalled one is open until its worker's last word.
-     */
+    /** Returns whether this is a booking, possibly recalled, but neither revoked nor cancelled. */
     public boolean isOpen(final int invocation) {
         return invocations.get(invocation, InvocationTable.BOOKING) != 0
                 && invocations.get(invocation, InvocationTable.REVOKING) == 0
@@ -143,9 +135,7 @@ public final class OpenBookings {
         endingChanged(function, 1);
     }
 
-    /**
-     * @return share of the client to whom the invocation belongs, of its function.
-     */
+    /** Returns the share that the invocation's client has of its function. */
     public int share(final int invocation) {
         return shares.get(
                 invocations.get(invocation, InvocationTable.CLIENT),
@@ -156,21 +146,21 @@ public final class OpenBookings {
         return shares.get(client, function);
     }
 
-    /** The client to whom the invocation belongs will have one more. */
+    /** Increments the share of the invocation's client. */
     public void gains(final int invocation) {
         shares.add(
                 invocations.get(invocation, InvocationTable.CLIENT),
                 invocations.get(invocation, InvocationTable.FUNCTION));
     }
 
-    /** The client to whom the invocation belongs will have one less. */
+    /** Decrements the share of the invocation's client. */
     public void loses(final int invocation) {
         shares.remove(
                 invocations.get(invocation, InvocationTable.CLIENT),
                 invocations.get(invocation, InvocationTable.FUNCTION));
     }
 
-    /** Makes all anew after a load: tokens grow with each grant. */
+    /** Rebuilds lists and counts after a snapshot load. Token order equals grant order. */
     void rebuild() {
         final List<Integer> byAge = new ArrayList<>();
         for (int i = 0; i < invocations.highWater(); i++) {
@@ -204,8 +194,8 @@ public final class OpenBookings {
     }
 
     /**
-     * @return what the invocation adds to the share of its client: an open booking one, unless it
-     *     stands for those that will go for a call; a waiting call one that will come for it.
+     * Returns the invocation's contribution to its client's share. An open booking counts 1 unless
+     * it represents the bookings recalled for a call; a queued call counts 1 if it has a recall.
      */
     int sharesOf(final int invocation) {
         if (invocations.get(invocation, InvocationTable.STATE) == InvocationTable.QUEUED) {
@@ -219,9 +209,8 @@ public final class OpenBookings {
     }
 
     /**
-     * Only one of the bookings that are recalled for a call will go, so a share has only one less.
-     *
-     * @return whether another open booking of the same share as this one is recalled for the call.
+     * Returns whether another open booking of the same client and function is recalled for the
+     * call. Only one of them will end, so the share is reduced only once.
      */
     public boolean isAnotherToGo(final int call, final int booking) {
         return firstToGo(call, booking, booking) != NONE;

@@ -3,10 +3,8 @@ package io.berth.placement.state;
 import io.berth.wire.SplitMix;
 
 /**
- * Counts by pairs of indices below 2^20, made from the tables. Spread over many small tables of
- * open addressing by a hash of the pair, so that a count that comes or goes never moves more than
- * one of them: with a million pairs that is about a thousand entries, where one large table would
- * move all of them at once.
+ * Counts pairs of 20-bit indices in 1,024 small open-addressing hash tables, so that growth
+ * rehashes only one table: about a thousand entries out of a million.
  */
 final class PairCounts {
     private static final int INDEX_BITS = 20;
@@ -18,14 +16,12 @@ final class PairCounts {
     /** Tables are at most three quarters full. */
     private static final int FULL_OF_FOUR = 3;
 
-    /** Each place holds a pair above its count, 0: it is free. */
+    /** The hash tables. An entry is the pair followed by its count, or 0 if free. */
     private final long[][] parts = new long[1 << PART_BITS][];
 
     private final int[] sizes = new int[1 << PART_BITS];
 
-    /**
-     * @return how often the pair was added and not removed.
-     */
+    /** Returns the pair's count. */
     int get(final int a, final int b) {
         final long pair = pair(a, b);
         final long hash = SplitMix.mix(pair);
@@ -57,7 +53,7 @@ final class PairCounts {
         }
     }
 
-    /** Takes back one {@link #add} of the pair. */
+    /** Undoes one {@link #add} of the pair. */
     void remove(final int a, final int b) {
         final long pair = pair(a, b);
         final long hash = SplitMix.mix(pair);
@@ -80,9 +76,7 @@ final class PairCounts {
         return (int) (hash >>> Long.SIZE - PART_BITS);
     }
 
-    /**
-     * @return where the pair is, or the free place where it belongs.
-     */
+    /** Returns the pair's position, or the free position where it would be inserted. */
     private static int find(final long[] part, final long pair, final long hash) {
         final int mask = part.length - 1;
         int at = (int) hash & mask;
@@ -92,7 +86,7 @@ final class PairCounts {
         return at;
     }
 
-    /** Moves those that lie behind the place that came free for want of a better one. */
+    /** Shifts later entries of the probe sequence back into a freed position. */
     private static void closeGap(final long[] part, final int freed) {
         final int mask = part.length - 1;
         int gap = freed;

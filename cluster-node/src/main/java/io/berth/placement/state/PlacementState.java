@@ -8,15 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
 
-/**
- * Everything that the state machine remembers: tables, lists over them, deadlines, time, and
- * indexes made from the tables.
- */
+/** The state machine's entire state: tables, lists, deadlines, time and derived indexes. */
 public final class PlacementState {
-    /** Of the one record of {@link #cell}. */
+    /** Index of the only record in {@link #cell}. */
     public static final int CELL = 0;
 
-    /** Kinds of peers that a session belongs to, in the lowest bit of {@link #peers}. */
+    /** Peer kinds, stored in the lowest bit of the values of {@link #peers}. */
     public static final int CLIENT = 0;
 
     public static final int WORKER = 1;
@@ -37,10 +34,10 @@ public final class PlacementState {
     public final DeploymentTable deployments = new DeploymentTable();
     public final AliasTable aliases = new AliasTable();
 
-    /** Tables that are empty, and in no digest, below feature level 2. */
+    /** Tables that are empty and excluded from digests below feature level 2. */
     public final List<RecordTable> laterTables = List.of(deployments, aliases);
 
-    /** Those whose records come and go, in the order of digests and snapshots. */
+    /** Tables whose records are allocated and freed, in digest and snapshot order. */
     public final List<RecordTable> tables =
             List.of(
                     tenants,
@@ -167,7 +164,7 @@ public final class PlacementState {
     public final Candidates candidates = new Candidates(workers, cpu);
     public final FleetCounts fleet = new FleetCounts();
 
-    /** Session to {@code index << 1 | kind of peer}. */
+    /** Maps a session ID to {@code index << 1 | peer kind}. */
     public final Long2LongHashMap peers = new Long2LongHashMap(NONE);
 
     public final Long2LongHashMap clientsByNonce = new Long2LongHashMap(NONE);
@@ -221,13 +218,13 @@ public final class PlacementState {
         return new IndexList(cell, headColumn, tailColumn, items, previousColumn, nextColumn);
     }
 
-    /** From here on decides by this feature level; a lower one than before changes nothing. */
+    /** Raises the feature level, ignoring a lower value. */
     public void raiseLevel(final int featureLevel) {
         level.raise(featureLevel);
         savedTables.forEach(table -> table.digestUpTo(level.inForce()));
     }
 
-    /** Takes the settings: bounds of the tables from here on. */
+    /** Installs the settings and applies their table size limits. */
     public void apply(final CellSettings newSettings) {
         settings = newSettings;
         tenants.bound(newSettings.maxTenants());
@@ -279,9 +276,7 @@ public final class PlacementState {
         return functions.find(functionId, cellEpoch());
     }
 
-    /**
-     * @return the index of a sandbox of this worker, or -1.
-     */
+    /** Returns the sandbox's index, or -1 if it is unknown or on another worker. */
     public int findSandbox(final int worker, final long sandboxId) {
         final int sandbox = sandboxes.find(sandboxId, cellEpoch());
         return sandbox != NONE && sandboxes.get(sandbox, SandboxTable.WORKER) == worker
@@ -317,9 +312,7 @@ public final class PlacementState {
         return SplitMix.mix(SplitMix.mix(nonceHigh) + SplitMix.STEP + nonceLow);
     }
 
-    /**
-     * @return whether the worker has a session and takes commands at once.
-     */
+    /** Returns whether the worker is ACTIVE or DRAINING, and so receives commands immediately. */
     public boolean isConnected(final int worker) {
         final int state = workers.get(worker, WorkerTable.STATE);
         return state == WorkerState.ACTIVE.value() || state == WorkerState.DRAINING.value();
@@ -329,26 +322,18 @@ public final class PlacementState {
         return workers.get(worker, WorkerTable.STATE) == WorkerState.ACTIVE.value();
     }
 
-    /**
-     * @return whether the zone of the worker is evacuated, also before the worker is drained for
-     *     it.
-     */
+    /** Returns whether the worker's zone is evacuated, even if the worker is not yet draining. */
     public boolean isEvacuated(final int worker) {
         return (cell.get(CellTable.EVACUATED_ZONES) >>> workers.get(worker, WorkerTable.ZONE) & 1)
                 != 0;
     }
 
-    /**
-     * @return whether invocations may be placed on the worker: it is ACTIVE, its zone in use.
-     */
+    /** Returns whether the worker accepts placements: ACTIVE, and its zone not evacuated. */
     public boolean isInUse(final int worker) {
         return isActive(worker) && !isEvacuated(worker);
     }
 
-    /**
-     * @return whether a worker that is not dead carries all labels that the function requires: it
-     *     may be full, draining or disconnected, but it may serve the function later.
-     */
+    /** Returns whether any live worker, even an unavailable one, has the function's labels. */
     public boolean isLabelCarried(final int function) {
         final long required = functions.get(function, FunctionTable.LABELS);
         return required == 0 || workerLabels.isCovered(required);

@@ -6,23 +6,18 @@ import io.berth.wire.Drafts;
 import java.util.function.Consumer;
 
 /**
- * How the cell decides, as far as that may change while it runs: set by a logged command, so that
- * every node changes at the same entry. Durations in nanoseconds.
+ * The placement policy, which can be changed at run time through the Raft log.
  *
- * @param bestOf k of best of k, 1 to 64.
- * @param highLoadPermille load of the fleet from which on {@code HYBRID} prefers the least loaded
- *     worker, 0 to 1000.
- * @param unreservedFloor concurrency of a tenant that reservations may not eat, from 0.
- * @param scaleUpSize sandboxes that a function may start in a period, unless it has its own size, 1
- *     to 1,000,000.
+ * @param bestOf number of workers sampled for a start, 1 to 64.
+ * @param highLoadPermille fleet load from which {@code HYBRID} spreads sandboxes, 0 to 1000.
+ * @param unreservedFloor concurrency that each tenant must leave unreserved, at least 0.
+ * @param scaleUpSize default on-demand starts per function and period, 1 to 1,000,000.
  * @param scaleUpPeriodNs 1 ms to 1 h.
- * @param provisionSize sandboxes that are started ahead for a function in a period, 1 to 1,000,000.
+ * @param provisionSize provisioning starts per function and period, 1 to 1,000,000.
  * @param provisionPeriodNs 1 ms to 1 h.
- * @param quantumMb what a tenant of weight 1 may take of freed memory in a round of deficit round
- *     robin, 1 to 1,048,576.
- * @param standingQueueNs a queue in which one has waited for longer is served newest first until it
- *     is empty, 1 ms to 24 h.
- * @param suspectFailures failed starts in a row that make a worker suspect, 1 to 255.
+ * @param quantumMb round-robin credit per round for a tenant of weight 1, 1 to 1,048,576.
+ * @param standingQueueNs wait after which a queue is served newest first, 1 ms to 24 h.
+ * @param suspectFailures consecutive failed starts that make a worker suspect, 1 to 255.
  * @param suspectNs how long a suspect worker is avoided, 1 ms to 24 h.
  */
 public record PolicySettings(
@@ -46,21 +41,19 @@ public record PolicySettings(
     private static final int MAX_BEST_OF = 64;
     private static final int MAX_FAILURES = 255;
 
-    /** What a new cell decides by. */
+    /** Returns the policy of a new cluster. */
     public static PolicySettings defaults(final int bestOf) {
         final Draft draft = new Draft();
         draft.bestOf = bestOf;
         return Drafts.record(PolicySettings.class, draft);
     }
 
-    /** The same with what this changes. */
+    /** Returns a copy with the given changes applied. */
     public PolicySettings with(final Consumer<Draft> change) {
         return Drafts.changed(this, new Draft(), change);
     }
 
-    /**
-     * @return whether every value is in its range.
-     */
+    /** Returns whether every value is within its range. */
     public boolean isValid() {
         return placement != null
                 && placement != PlacementPolicy.NULL_VAL
@@ -81,7 +74,7 @@ public record PolicySettings(
                 && Limits.isDuration(suspectNs);
     }
 
-    /** Settings on their way to be others. */
+    /** A mutable copy of the policy, initialised with the defaults. */
     public static final class Draft {
         public PlacementPolicy placement = PlacementPolicy.HYBRID;
         public KeepAlivePolicy keepAlive = KeepAlivePolicy.FIXED;

@@ -18,9 +18,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
- * How the rows of a table stand in a snapshot: each in a message of its own, or many in the group
- * of one message. Where the field of a column lies is looked up in the schema. A field without a
- * column, with two, or narrower than its column is a mistake: the class of the table does not load.
+ * Maps a table's rows to snapshot messages, one row per message or many in a repeating group. Field
+ * offsets come from the SBE schema. Unless every field has exactly one column that fits it, the
+ * table's class fails to initialise.
  */
 final class RecordFormat {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -52,7 +52,7 @@ final class RecordFormat {
         }
     }
 
-    /** Saves a column, or one for each value of an array, in a field. */
+    /** Maps a column to a field, or several columns to the elements of an array field. */
     void add(final String name, final Column... ofField) {
         final BlockLayout.Field field = fieldsLeft.remove(name);
         if (field == null) {
@@ -67,7 +67,7 @@ final class RecordFormat {
         }
     }
 
-    /** Saves a column of texts; they are declared in the order of the schema. */
+    /** Maps a text column to its field. Text columns must be declared in schema order. */
     void add(final String name, final TextColumn text) {
         if (!name.equals(textsLeft.poll())) {
             throw mistake("another text than " + name);
@@ -75,7 +75,7 @@ final class RecordFormat {
         texts.add(text);
     }
 
-    /** All columns are declared. */
+    /** Ends the declarations and checks that every field has a column. */
     void close() {
         if (!fieldsLeft.isEmpty() || !textsLeft.isEmpty()) {
             throw mistake("no column for " + fieldsLeft.keySet() + textsLeft);
@@ -92,22 +92,17 @@ final class RecordFormat {
         return message.sbeTemplateId();
     }
 
-    /**
-     * @return rows that a message of so many bytes has room for.
-     */
+    /** Returns the number of rows that fit in a message of this size. */
     int rowsIn(final int bytes) {
         return isGroup ? bytes / blockLength : 1;
     }
 
-    /**
-     * @return where the first row stands in a message.
-     */
+    /** Returns the offset of the first row in a message. */
     int firstRow() {
         return MessageHeaderEncoder.ENCODED_LENGTH
                 + (isGroup ? GroupSizeEncodingEncoder.ENCODED_LENGTH : 0);
     }
 
-    /** Writes what stands before the rows of a message. */
     void writeHeader(final MutableDirectBuffer to, final int rows) {
         new MessageHeaderEncoder()
                 .wrap(to, 0)
@@ -123,9 +118,7 @@ final class RecordFormat {
         }
     }
 
-    /**
-     * @return rows in a message.
-     */
+    /** Returns the number of rows in the message. */
     int rows(final DirectBuffer from, final int offset) {
         return isGroup
                 ? new GroupSizeEncodingDecoder()
@@ -134,14 +127,12 @@ final class RecordFormat {
                 : 1;
     }
 
-    /**
-     * @return which row of its table one is.
-     */
+    /** Returns the table index of the row encoded at this offset. */
     int index(final DirectBuffer from, final int at) {
         return hasIndex ? from.getInt(at, ORDER) : PlacementState.CELL;
     }
 
-    /** Writes a row of a table. @return the end of its record. */
+    /** Encodes a row and returns the offset after it. */
     int write(
             final RecordTable table, final int index, final MutableDirectBuffer to, final int at) {
         if (hasIndex) {
@@ -167,7 +158,7 @@ final class RecordFormat {
         return end;
     }
 
-    /** Reads a row into a live record of a table. @return the end of its record. */
+    /** Decodes a row into a live record and returns the offset after it. */
     int read(final DirectBuffer from, final int at, final RecordTable table, final int index) {
         for (final Saved saved : columns) {
             final int place = at + saved.offset;

@@ -3,24 +3,21 @@ package io.berth.placement.state;
 import java.util.Arrays;
 
 /**
- * A slab of records addressed by index: rows of 64-bit words in chunks that are added as the table
- * grows up to its bound, with columns that {@link RowLayout} has placed. Free records form a
- * last-in first-out list; each has a generation that grows at every reuse, so that index and
- * generation together never recur (rule 1). Both are part of the state.
+ * A slab of records addressed by index. Rows of 64-bit words, laid out by {@link RowLayout}, are
+ * stored in chunks that are added on demand; texts are stored separately. Free records form a LIFO
+ * list, and each reuse increments a record's generation, so IDs never recur (rule 1). The free list
+ * and the generations are part of the state.
  *
- * <p>Texts lie beside the rows.
- *
- * <p>Word 0 of a row holds the generation, what the row is used for, and the first narrow columns;
- * word 1 of a free row is the link to the next.
+ * <p>Word 0 holds generation, status and narrow columns. Word 1 of a free row is the list link.
  */
 public class RecordTable {
-    /** No record. */
+    /** The index that means "no record". */
     public static final int NONE = -1;
 
-    /** No cluster session. */
+    /** The session ID that means "no session". */
     public static final long NO_SESSION = Long.MIN_VALUE;
 
-    // What a row is used for, the lowest bits of its word 0.
+    // A row's status, in the lowest bits of word 0.
     private static final int RETIRED = 0;
     private static final int FREE = 1;
     private static final int LIVE = 2;
@@ -30,7 +27,7 @@ public class RecordTable {
     private static final int FIRST_ROWS = 16;
     private static final int FIRST_TEXTS = 16;
 
-    /** Rows of a chunk: few enough to be made within an entry. */
+    /** Log2 of the rows per chunk, small enough to allocate a chunk within one log entry. */
     private static final int CHUNK_BITS = 11;
 
     private static final int CHUNK_MASK = (1 << CHUNK_BITS) - 1;
@@ -44,9 +41,7 @@ public class RecordTable {
     /** For each word, the bits that are part of the state at the feature level in force. */
     private final long[] stateMasks;
 
-    /**
-     * The same for the words of the first level. Later words are digested only where any is set.
-     */
+    /** The state masks of feature level 1's words. Later words are digested only if non-zero. */
     private long[] firstMasks;
 
     private long[][] chunks = new long[1][0];
@@ -87,16 +82,12 @@ public class RecordTable {
         return capacity;
     }
 
-    /**
-     * @return records in use.
-     */
+    /** Returns the number of live records. */
     public final int size() {
         return size;
     }
 
-    /**
-     * @return every index ever used is below this.
-     */
+    /** Returns an exclusive upper bound on all indices ever used. */
     public final int highWater() {
         return highWater;
     }
@@ -105,16 +96,11 @@ public class RecordTable {
         return freeHead == NONE && highWater >= capacity;
     }
 
-    /**
-     * @return bytes of a row.
-     */
     final int rowBytes() {
         return words * Long.BYTES;
     }
 
-    /**
-     * @return the index of a fresh record, or {@link #NONE} where the table is full.
-     */
+    /** Allocates a record and returns its index, or {@link #NONE} if the table is full. */
     public final int allocate() {
         final int index;
         if (freeHead != NONE) {
@@ -164,9 +150,7 @@ public class RecordTable {
         return CellIds.of(cellEpoch, generation(index), index);
     }
 
-    /**
-     * @return the index of a live record with this id, or {@link #NONE}.
-     */
+    /** Returns the index of the live record with this ID, or {@link #NONE}. */
     public final int find(final long id, final int cellEpoch) {
         final int index = CellIds.index(id);
         return isLive(index) && idOf(index, cellEpoch) == id ? index : NONE;
@@ -184,7 +168,7 @@ public class RecordTable {
         return chunks[index >> CHUNK_BITS][(index & CHUNK_MASK) * words];
     }
 
-    /** Keeps the generation, and clears the columns of the word. */
+    /** Sets the row's status, keeping the generation and clearing the other columns of word 0. */
     private void status(final int index, final int status) {
         final long generation = generation(index);
         chunks[index >> CHUNK_BITS][(index & CHUNK_MASK) * words] =
@@ -195,8 +179,7 @@ public class RecordTable {
         chunks[index >> CHUNK_BITS][(index & CHUNK_MASK) * words + LINK] = next;
     }
 
-    // Written out for both kinds of columns: each entry does this hundreds of times, and a compiler
-    // takes only so much into one unit.
+    // Duplicated per column type: these hot accessors must fit the JIT's inlining budget.
 
     public final int get(final int index, final IntColumn column) {
         return (int) column.in(chunks[index >> CHUNK_BITS][at(index, column.word())]);
@@ -230,9 +213,7 @@ public class RecordTable {
         chunk[at] = column.with(chunk[at], column.in(chunk[at]) + more);
     }
 
-    /**
-     * @return place of a word of the row in its chunk.
-     */
+    /** Returns the position of a row's word within its chunk. */
     private int at(final int index, final int word) {
         return (index & CHUNK_MASK) * words + word;
     }
@@ -245,9 +226,7 @@ public class RecordTable {
         texts[column.place()][index] = text;
     }
 
-    /**
-     * @return the word of a row that has the column.
-     */
+    /** Returns the word of the row that contains the column. */
     final long word(final int index, final Column column) {
         return chunks[index >> CHUNK_BITS][(index & CHUNK_MASK) * words + column.word()];
     }
@@ -258,17 +237,12 @@ public class RecordTable {
         chunk[at] = column.with(chunk[at], value);
     }
 
-    /**
-     * @return the first chunk of a table of one record, which stays as it is.
-     */
+    /** Returns the first chunk, which is never reallocated in a single-record table. */
     final long[] firstRow() {
         return chunks[0];
     }
 
-    /**
-     * Takes a record out of use without offering it to {@link #allocate()}; its owner hands out the
-     * indices.
-     */
+    /** Removes a record without adding it to the free list, for externally managed indices. */
     final void retire(final int index) {
         size--;
         status(index, RETIRED);
@@ -280,16 +254,12 @@ public class RecordTable {
         return formats[FeatureLevel.FIRST];
     }
 
-    /**
-     * How the columns that came with a feature level stand in a snapshot; null if it saves none.
-     */
+    /** Returns the snapshot format of the columns added at this level, or null if none is saved. */
     final RecordFormat format(final int level) {
         return formats[level];
     }
 
-    /**
-     * The format that is saved under this template, of any feature level; null if there is none.
-     */
+    /** Returns the format with this template ID, at any feature level, or null. */
     final RecordFormat formatOf(final int templateId) {
         for (final RecordFormat format : formats) {
             if (format != null && format.templateId() == templateId) {
@@ -299,7 +269,7 @@ public class RecordTable {
         return null;
     }
 
-    /** Whether a snapshot has the record in the format of this feature level. */
+    /** Returns whether a snapshot includes the record's columns of this feature level. */
     final boolean isSaved(final int index, final int level) {
         return isSaved(index) && (level == FeatureLevel.FIRST || hasAny(index, addedMasks[level]));
     }
@@ -314,16 +284,12 @@ public class RecordTable {
         return set != 0;
     }
 
-    /**
-     * @return whether a snapshot has the record.
-     */
+    /** Returns whether a snapshot includes the record. */
     boolean isSaved(final int index) {
         return isLive(index);
     }
 
-    /**
-     * @return first free record, the next to be used, or {@link #NONE}.
-     */
+    /** Returns the head of the free list, or {@link #NONE}. */
     final int firstFree() {
         return freeHead;
     }
@@ -336,14 +302,12 @@ public class RecordTable {
         return status(index) == RETIRED;
     }
 
-    /**
-     * @return whether the record is in the list of free ones.
-     */
+    /** Returns whether the record is on the free list. */
     public final boolean isFree(final int index) {
         return index >= 0 && index < highWater && status(index) == FREE;
     }
 
-    /** Puts a live record of a snapshot at its index. */
+    /** Makes the record at this index live, when loading a snapshot. */
     final void restoreLive(final int index, final long generation) {
         cover(index);
         makeLive(index, generation);
@@ -376,10 +340,7 @@ public class RecordTable {
 
     // ---- digest
 
-    /**
-     * Adds everything that a decision can depend on, in the order of the indices and of the free
-     * list.
-     */
+    /** Digests everything that can affect a decision, in index order and then free-list order. */
     final void digest(final StateDigest digest) {
         digest.add(capacity);
         digest.add(highWater);
@@ -396,7 +357,7 @@ public class RecordTable {
         }
     }
 
-    /** Adds the words of a row without derived columns, then its texts. */
+    /** Digests a row's words, excluding derived columns, and then its texts. */
     public void digestRecord(final int index, final StateDigest digest) {
         final long[] chunk = chunks[index >> CHUNK_BITS];
         final int from = (index & CHUNK_MASK) * words;
@@ -414,7 +375,9 @@ public class RecordTable {
 
     // ---- growing
 
-    /** The first chunk grows by doubling, so that a small table is small; then whole ones. */
+    /**
+     * Ensures that the row exists. The first chunk grows by doubling to keep small tables small.
+     */
     private void ensureRow(final int index) {
         final int chunk = index >> CHUNK_BITS;
         if (chunk >= chunks.length) {

@@ -2,9 +2,9 @@ package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.RequestSlotsEncoder;
 
-/** Request slots of clients; the index is the first slot of the client + slot. */
+/** Clients' request slots, indexed by the client's slot base plus the slot number. */
 public final class RequestSlotTable extends RecordTable {
-    /** Values of {@link #STATE}; all others are as InvocationState. */
+    /** Values of {@link #STATE}; the other values are those of InvocationState. */
     public static final int EMPTY = 0;
 
     public static final int OPEN = 1;
@@ -12,34 +12,34 @@ public final class RequestSlotTable extends RecordTable {
 
     private static final RowLayout ROW = new RowLayout(new RequestSlotsEncoder());
 
-    /** Sequence of the last request; 0: none. */
+    /** Sequence number of the slot's last request, or 0 for none. */
     public static final LongColumn SEQUENCE = ROW.word("sequence");
 
-    /** Function of that request. */
+    /** Function ID of the last request. */
     public static final LongColumn FUNCTION_ID = ROW.word("functionId");
 
-    /** Flags of that request in the upper, length of its payload in the lower half. */
+    /** The last request's flags (upper half) and payload length (lower half). */
     public static final LongColumn FINGERPRINT = ROW.word("fingerprint");
 
-    /** Invocation id of the answer, or owner of the limit. */
+    /** The response's invocation ID or, for a rejection, the limit's owner. */
     public static final LongColumn ANSWER_ID = ROW.word("answerId");
 
-    /** Fencing token of the answer, or current and allowed. */
+    /** The response's token or, for a rejection, the limit's usage (upper half) and maximum. */
     public static final LongColumn ANSWER_TOKEN = ROW.word("answerToken");
 
-    /** When to try again, with REJECTED. */
+    /** For a rejection, the suggested retry delay. */
     public static final LongColumn RETRY_AFTER_NS = ROW.word("retryAfterNs");
 
-    /** Whether it has a request, and how that has ended. */
+    /** EMPTY, OPEN, TOMBSTONE, or the request's final InvocationState. */
     public static final IntColumn STATE = ROW.bits("state", 4);
 
-    /** As RejectReason. */
+    /** For a rejection, the RejectReason, with the cause in the second byte. */
     public static final IntColumn REASON = ROW.int32("reason");
 
-    /** Last run number of a booking that is over, -1: not known; of what was not rejected. */
+    /** A finished booking's last run number, or -1 if unknown. Shares a rejection's column. */
     public static final LongColumn LAST_RUN = RETRY_AFTER_NS;
 
-    /** 1: a booking is over; of what was not rejected. */
+    /** 1 if the finished request was a booking. Shares a rejection's column. */
     public static final IntColumn WAS_BOOKING = REASON;
 
     /** Index of the invocation while it is open. */
@@ -49,7 +49,7 @@ public final class RequestSlotTable extends RecordTable {
         super(ROW);
     }
 
-    /** Slots that have held a request; what is open of the rest follows from the clients. */
+    /** Saves only slots that have held a request; the others are rebuilt from the clients. */
     @Override
     boolean isSaved(final int index) {
         return isLive(index) && get(index, SEQUENCE) != 0;

@@ -4,22 +4,18 @@ import java.util.Arrays;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
- * Gives the columns of a {@link RecordTable} their places in a row of 64-bit words, in the order in
- * which they are declared: what is used together is declared together and shares cache lines.
+ * Lays out the columns of a {@link RecordTable} in a row of 64-bit words, in declaration order, so
+ * that columns declared together share cache lines.
  *
  * <ul>
- *   <li>{@link #word()}: a word of its own, for a long.
- *   <li>{@link #index()}: an index of a record or {@link RecordTable#NONE}, in {@value #INDEX_BITS}
- *       bits, three in a word.
- *   <li>{@link #bits(int)}: a number that is never negative, in so many bits.
+ *   <li>{@link #word()}: a long in its own word.
+ *   <li>{@link #index()}: a record index or {@link RecordTable#NONE}, in {@value #INDEX_BITS} bits.
+ *   <li>{@link #bits(int)}: a non-negative number of the given width.
  *   <li>{@link #int32()}: any int.
  * </ul>
  *
- * The narrow ones fill the first words that have room for them, the spare bits of word 0 first,
- * which the slab itself uses for generation and status.
- *
- * <p>A column with a name is saved in the field of that name in a snapshot. Those without follow
- * from the rest of the state, or are saved with it.
+ * <p>A narrow column goes into the first word with enough free bits. A named column is saved in the
+ * snapshot field of that name; an unnamed one is derived or saved elsewhere.
  */
 final class RowLayout {
     /** Wide enough for every index plus one. */
@@ -34,7 +30,7 @@ final class RowLayout {
 
     private static final int MAX_WORDS = 256;
 
-    /** How the columns that came with each feature level stand in a snapshot, by level. */
+    /** The snapshot format of the columns added at each feature level. */
     private final RecordFormat[] formats = new RecordFormat[FeatureLevel.NEWEST + 1];
 
     /** The bits of state that each feature level has added, by level and word. */
@@ -49,9 +45,7 @@ final class RowLayout {
     private int level = FeatureLevel.FIRST;
     private int firstWords;
 
-    /**
-     * @param message that has the rows in a snapshot; null: they are in none.
-     */
+    /** Creates a layout whose rows are saved in this snapshot message, or not at all if null. */
     RowLayout(final MessageEncoderFlyweight message) {
         formats[level] = message == null ? null : new RecordFormat(message);
         used[0] = STATUS_BITS + Long.SIZE - GENERATION_SHIFT;
@@ -68,9 +62,7 @@ final class RowLayout {
         return saved(name, word());
     }
 
-    /**
-     * @param first value in a new row.
-     */
+    /** Adds a long column with the initial value {@code first}. */
     LongColumn word(final String name, final long first) {
         return startingAt(first, word(name));
     }
@@ -82,9 +74,7 @@ final class RowLayout {
         return columns;
     }
 
-    /**
-     * @return a column of an index, {@link RecordTable#NONE} at first.
-     */
+    /** Adds an index column, initially {@link RecordTable#NONE}. */
     IntColumn index() {
         return narrow(INDEX_BITS, 1);
     }
@@ -101,9 +91,7 @@ final class RowLayout {
         return saved(name, int32());
     }
 
-    /**
-     * @param first value in a new row.
-     */
+    /** Adds an int column with the initial value {@code first}. */
     IntColumn int32(final String name, final int first) {
         return startingAt(first, int32(name));
     }
@@ -123,16 +111,12 @@ final class RowLayout {
         return columns;
     }
 
-    /**
-     * @return a column of a number from 1 on, which is stored less one.
-     */
+    /** Adds a column for a positive number, which is stored minus one. */
     IntColumn fromOne(final String name, final int width) {
         return saved(name, narrow(width, -1));
     }
 
-    /**
-     * @return a column of a long that is never negative, in so many bits.
-     */
+    /** Adds a column for a non-negative long of this width. */
     LongColumn longBits(final int width) {
         final IntColumn place = bits(width);
         return new LongColumn(place.word(), place.shift(), place.mask());
@@ -144,7 +128,7 @@ final class RowLayout {
         return column;
     }
 
-    /** Saves a column under a further name, where two share bits as they are never both in use. */
+    /** Saves a column in the named field. Columns that share bits can so have several names. */
     <C extends Column> C saved(final String name, final C column) {
         formats[level].add(name, column);
         return column;
@@ -172,20 +156,16 @@ final class RowLayout {
         return new IntColumn(word, shift, mask, bias);
     }
 
-    /**
-     * From here on columns that follow from others, and from what else the state holds: they are in
-     * no digest. The narrow ones fill the bits that the words before have left.
-     */
+    /** Marks the following columns as derived from other state and excluded from digests. */
     void derived() {
         isDerived = true;
     }
 
     /**
-     * Begins the columns of a later feature level, which digests and snapshots of a cluster below
-     * that level leave out. In a new row they are 0, or {@link RecordTable#NONE}.
+     * Begins the columns of a later feature level, which digests and snapshots omit below that
+     * level. Their initial value is 0 or {@link RecordTable#NONE}.
      *
-     * @param message holds them in a snapshot, for the rows in which any is set; null if all of
-     *     them are derived.
+     * @param message the snapshot message for rows in which any is set, or null if all are derived.
      */
     void sinceLevel(final int newLevel, final MessageEncoderFlyweight message) {
         if (newLevel <= level) {
@@ -197,9 +177,7 @@ final class RowLayout {
         formats[level] = message == null ? null : new RecordFormat(message);
     }
 
-    /**
-     * @return words of a row.
-     */
+    /** Returns the number of words per row. */
     int words() {
         return words;
     }
@@ -214,21 +192,17 @@ final class RowLayout {
         return Arrays.copyOf(addedMasks[ofLevel], words);
     }
 
-    /**
-     * @return the words of a new row.
-     */
+    /** Returns the initial contents of a new row. */
     long[] newRow() {
         return Arrays.copyOf(newRow, words);
     }
 
-    /**
-     * @return columns of texts.
-     */
+    /** Returns the number of text columns. */
     int texts() {
         return texts;
     }
 
-    /** How the columns of a feature level stand in a snapshot; null if it saves none. */
+    /** Returns the snapshot format of a feature level's columns, or null if none is saved. */
     RecordFormat format(final int ofLevel) {
         if (formats[ofLevel] != null) {
             formats[ofLevel].close();

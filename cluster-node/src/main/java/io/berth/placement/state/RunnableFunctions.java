@@ -3,10 +3,8 @@ package io.berth.placement.state;
 import static io.berth.placement.state.RecordTable.NONE;
 
 /**
- * Of each tenant, the functions that are to be tried, and aside those that wait for one of its
- * slots: by priority class, then first come over all of them. A function's place is that of the
- * oldest invocation of its best class; one that is to be cleared away, deleted or switched off,
- * comes first.
+ * Per-tenant heaps of the functions to try; functions that wait for a tenant slot are set aside.
+ * Deleted or disabled functions come first, then the highest priority, then the oldest call.
  */
 public final class RunnableFunctions extends LeftistHeap {
     private final PlacementState state;
@@ -33,24 +31,19 @@ public final class RunnableFunctions extends LeftistHeap {
         return functions.get(function, FunctionTable.TENANT);
     }
 
-    /**
-     * @return whether one function is tried before another.
-     */
     @Override
     public boolean isBefore(final int a, final int b) {
         final boolean isClearedA = isToBeCleared(a);
         return isClearedA == isToBeCleared(b) ? isOlder(a, b) : isClearedA;
     }
 
-    /** What waits for a function that is deleted or switched off is rejected, limits or not. */
+    /** Returns whether the function is deleted or disabled, so that its calls must be rejected. */
     private boolean isToBeCleared(final int function) {
         return functions.get(function, FunctionTable.DELETED) == 1
                 || functions.get(function, FunctionTable.RESERVED_CONCURRENCY) == 0;
     }
 
-    /**
-     * @return whether the best that waits for one function comes before that for another.
-     */
+    /** Returns whether a's first queued call precedes b's, by priority and then arrival. */
     boolean isOlder(final int a, final int b) {
         final int ofA = oldest(a);
         final int ofB = oldest(b);
@@ -67,9 +60,7 @@ public final class RunnableFunctions extends LeftistHeap {
                 < invocations.get(ofB, InvocationTable.ARRIVAL_NUMBER);
     }
 
-    /**
-     * @return first of the best class that waits for the function, or -1.
-     */
+    /** Returns the function's first queued call of the highest priority, or -1. */
     public int oldest(final int function) {
         for (int priority = 0; priority < PlacementState.PRIORITIES; priority++) {
             final int invocation = state.queues[priority].first(function);
@@ -80,7 +71,7 @@ public final class RunnableFunctions extends LeftistHeap {
         return NONE;
     }
 
-    /** Puts a function into the one of the two where it belongs by its columns. */
+    /** Adds the function to the main or the set-aside heap, according to its wait state. */
     public void restore(final int function) {
         final boolean isBlocked =
                 functions.get(function, FunctionTable.WAITS) == FunctionTable.SLOT

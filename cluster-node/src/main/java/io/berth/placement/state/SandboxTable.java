@@ -4,7 +4,7 @@ import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.snapshot.SandboxesEncoder;
 import io.berth.schemas.snapshot.SharedSandboxesEncoder;
 
-/** Sandboxes. Who holds their slots is asked of {@link Slots}. */
+/** The sandboxes. {@link Slots} tracks which invocations hold their slots. */
 public final class SandboxTable extends RecordTable {
     static final int REPORT_STAMP_BITS = 10;
     public static final int USES_BITS = 11;
@@ -18,7 +18,7 @@ public final class SandboxTable extends RecordTable {
     public static final int LOST = SandboxState.LOST.value();
     public static final int STUCK = SandboxState.STUCK.value();
 
-    /** Values of {@link #POOLED} of an idle sandbox; 0: in neither list. */
+    /** Values of {@link #POOLED} for an idle sandbox; 0 means that it is in neither list. */
     public static final int IN_POOL = 1;
 
     public static final int LEAVING = 2;
@@ -28,46 +28,43 @@ public final class SandboxTable extends RecordTable {
 
     private static final RowLayout ROW = new RowLayout(new SandboxesEncoder());
 
-    // Word 0: what is looked at first.
-    /** As SandboxState. */
+    // Word 0 holds the columns that are read first.
+    /** The SandboxState. */
     public static final IntColumn STATE = ROW.bits("state", 3);
 
-    /** 1: a slot is held. */
+    /** 1 if any slot is held. */
     public static final IntColumn HELD = ROW.bits("held", 1);
 
-    /**
-     * 1: in the warm pool, 2: waits on a draining worker for its replacement, 3: busy with room.
-     */
+    /** IN_POOL, LEAVING (awaits its replacement), HAS_ROOM (busy with a free slot), or 0. */
     public static final IntColumn POOLED = ROW.bits("pooled", 2);
 
-    /** 1: counts as provisioned, 2: and is still starting. */
+    /** 1 if the sandbox counts as provisioned, 2 if it counts but is still starting, else 0. */
     public static final IntColumn KEPT = ROW.bits("kept", 2);
 
-    /** 1: its start is done. */
+    /** 1 if the sandbox has finished starting. */
     public static final IntColumn HAS_STARTED = ROW.bits("hasStarted", 1);
 
-    /** 1: that report says that a run is under way, which was not the holder's then. */
+    /** 1 if the worker's last report showed a run whose token did not hold the slot. */
     public static final IntColumn REPORTED_RUN = ROW.bits("reportedRun", 1);
 
-    /** 1: that report says that the worker knows the holder's token and does not run it. */
+    /**
+     * 1 if the worker's last report showed that it knows the slot's token but is not running it.
+     */
     static final IntColumn REPORTED_LOSS = ROW.bits("reportedLoss", 1);
 
-    /** Number of the last report that listed it; 0: none since the last judgement. */
+    /** Stamp of the last worker report that listed the sandbox, or 0 for none. */
     public static final IntColumn REPORT_STAMP = ROW.bits("reportStamp", REPORT_STAMP_BITS);
 
-    /**
-     * Place among those of its worker that have become idle last, at most {@link
-     * WorkerTable#MAX_RECENT}, from 1; 0: not there.
-     */
+    /** Position among the worker's recently idled sandboxes, from 1, or 0 if not among them. */
     static final IntColumn RECENT_PLACE = ROW.bits("recentPlace", 5);
 
-    /** Greedy-dual worth when it became idle; of one that has started only. */
+    /** Eviction priority, set when the sandbox became idle. Valid only after it has started. */
     public static final LongColumn WORTH = ROW.word("worth");
 
-    /** Number of its start command; of one that has not started, which is worth nothing yet. */
+    /** Number of the start command. Valid only before the sandbox has started. */
     public static final LongColumn START_COMMAND = WORTH;
 
-    /** Its held slots, a bit each; of a shared one that has any, which is not idle. */
+    /** Mask of the held slots. Valid only for a shared sandbox with a held slot. */
     static final LongColumn HELD_SLOTS = WORTH;
 
     /** Index of its function. */
@@ -79,69 +76,67 @@ public final class SandboxTable extends RecordTable {
     /** Parent in the tree of idle sandboxes of its worker. */
     static final IntColumn IDLE_PARENT = ROW.index("idleParent");
 
-    /** Left child in that tree. */
+    /** Left child in the tree of idle sandboxes. */
     static final IntColumn IDLE_LEFT = ROW.index();
 
-    /** Its holder, or -1; of one whose slot is held, which is not idle. */
+    /** The invocation in the slot, or -1. Valid only while the slot is held. */
     static final IntColumn INVOCATION = ROW.saved("invocation", IDLE_LEFT);
 
-    /** Right child in that tree. */
+    /** Right child in the tree of idle sandboxes. */
     static final IntColumn IDLE_RIGHT = ROW.index();
 
-    /** Function for which it makes way, or -1; of one that is idle no more. */
+    /** The function for which the sandbox is being evicted, or -1. Not valid while idle. */
     public static final IntColumn EVICTED_FOR = ROW.saved("evictedFor", IDLE_RIGHT);
 
-    /** Previous in the warm pool or busy list of its function. */
+    /** Link in the function's warm pool or busy list. */
     static final IntColumn LIST_PREVIOUS = ROW.index("listPrevious");
 
-    /** Next in the warm pool or busy list of its function. */
     static final IntColumn LIST_NEXT = ROW.index("listNext");
 
-    /** Previous in the list of its worker. */
+    /** Link in the worker's list of sandboxes. */
     static final IntColumn WORKER_PREVIOUS = ROW.index("workerPrevious");
 
-    /** Next in the list of its worker. */
     static final IntColumn WORKER_NEXT = ROW.index("workerNext");
 
-    /** Last fencing token granted on any of its slots; 0: none. */
+    /** The last fencing token granted on any slot, or 0 for none. */
     public static final LongColumn TOKEN = ROW.word("token");
 
-    /** When it became idle, or was granted. */
+    /** Cluster time when the sandbox became idle or was last granted. */
     public static final LongColumn SINCE_NS = ROW.word("sinceNs");
 
-    /** Its deadline; 0: none. */
+    /** The sandbox's timer deadline, or 0 for none. */
     public static final LongColumn DEADLINE_NS = ROW.word();
 
-    /** Time limit of a run, of its version, up to {@link Limits#MAX_DURATION_NS}. */
+    /** The run timeout of the sandbox's revision, up to {@link Limits#MAX_DURATION_NS}. */
     public static final LongColumn TIMEOUT_NS = ROW.saved("timeoutNs", ROW.longBits(47));
 
     /** Memory held, up to {@link Limits#MAX_MEMORY_MB}. */
     public static final IntColumn MEMORY_MB = ROW.fromOne("memoryMb", 17);
 
-    /** Version of its function that it runs. */
+    /** The function revision that the sandbox runs. */
     public static final IntColumn FUNCTION_VERSION = ROW.int32("functionVersion");
 
-    /** Runs that it was granted, for the worth of eviction. */
+    /** Saturating count of runs, used for the eviction priority. */
     public static final IntColumn USES = ROW.bits("uses", USES_BITS);
 
     static {
         ROW.derived();
     }
 
-    /** Where its deadline is in the heap. */
+    /** Position of the sandbox's deadline in the heap. */
     public static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static {
         ROW.sinceLevel(2, new SharedSandboxesEncoder());
     }
 
-    /** 1: it has several slots. */
+    /** 1 if the sandbox has several slots. */
     public static final IntColumn SHARED = ROW.bits("shared", 1);
 
-    /** 1: a shared one that takes nothing new, and is stopped when its last slot is free. */
+    /** 1 if the shared sandbox accepts no new calls and stops when its last slot is free. */
     public static final IntColumn RETIRING = ROW.bits("retiring", 1);
 
-    /** Reports of a worker are numbered up to this, then from 1 again. */
+    /** Highest report stamp, after which stamps wrap around to 1. */
     public static final int MAX_REPORT_STAMP = (1 << REPORT_STAMP_BITS) - 1;
 
     final Slots slots = new Slots(this);
@@ -160,23 +155,17 @@ public final class SandboxTable extends RecordTable {
         return get(index, SHARED) == 1;
     }
 
-    /**
-     * @return function for which it makes way, -1: none.
-     */
+    /** Returns the function for which the sandbox is being evicted, or -1. */
     public int evictedFor(final int index) {
         return get(index, STATE) == IDLE ? NONE : get(index, EVICTED_FOR);
     }
 
-    /**
-     * @return 1: has run before.
-     */
+    /** Returns 1 if the sandbox has ever been granted, else 0. */
     public int used(final int index) {
         return get(index, USES) > 0 ? 1 : 0;
     }
 
-    /**
-     * @return number of its start command; 0 once it has started.
-     */
+    /** Returns the number of the sandbox's start command, or 0 once it has started. */
     public long startCommand(final int index) {
         return get(index, HAS_STARTED) == 1 ? 0 : get(index, START_COMMAND);
     }

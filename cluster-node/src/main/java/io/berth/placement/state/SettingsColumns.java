@@ -5,7 +5,7 @@ import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.schemas.snapshot.PolicyDecoder;
 import io.berth.schemas.snapshot.PolicyEncoder;
 
-/** The settings and the policy of a cell to and from their snapshot records, and to digests. */
+/** Encodes, decodes and digests the cluster's settings and policy. */
 public final class SettingsColumns {
     private SettingsColumns() {}
 

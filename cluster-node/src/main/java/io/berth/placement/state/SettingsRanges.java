@@ -1,6 +1,6 @@
 package io.berth.placement.state;
 
-/** Ranges of the settings of a cell. */
+/** Validates the ranges of a cluster's settings. */
 public final class SettingsRanges {
     private static final int MAX_CLIENTS = 1 << 20;
     private static final int MAX_STARTS = 1 << 16;
@@ -18,10 +18,9 @@ public final class SettingsRanges {
     }
 
     /**
-     * A lease that outlives the grace would let a worker begin what its owner was told is LOST
-     * (rule 24); ticks further apart than this would slow cluster time down (rule 7). A leader's
-     * clock that is set forward takes one step of cluster time from the grace: what begins in it is
-     * over before its slot is freed only where the margin is no smaller (rule 26).
+     * Checks the durations against each other. A lease must expire before the grace, or a worker
+     * could start a call already reported LOST (rule 24). Slower ticks would slow cluster time
+     * (rule 7). The timeout margin must cover one forward jump of the leader's clock (rule 26).
      */
     private static boolean doDurationsFit(final CellSettings s) {
         return s.leaseNs() < s.workerShortGraceNs() / PER_CENT * LEASE_PER_CENT_OF_GRACE

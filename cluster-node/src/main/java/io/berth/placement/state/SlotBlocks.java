@@ -2,11 +2,7 @@ package io.berth.placement.state;
 
 import java.util.Arrays;
 
-/**
- * Which request slots are taken: contiguous blocks, each at the lowest place where it fits. What is
- * free follows from the blocks that are taken alone, so a loaded copy needs nothing but the blocks
- * of its clients.
- */
+/** First-fit allocator of request slot blocks, rebuilt from the clients after a snapshot load. */
 public final class SlotBlocks {
     private static final int FIRST_LENGTH = 16;
 
@@ -20,9 +16,7 @@ public final class SlotBlocks {
         ranges = 1;
     }
 
-    /**
-     * @return the first slot of a new block, or -1 where none is large enough.
-     */
+    /** Allocates a block and returns its first slot, or -1 if no free range is large enough. */
     public int take(final int length) {
         for (int i = 0; i < ranges; i++) {
             if (lengths[i] >= length) {
@@ -34,7 +28,7 @@ public final class SlotBlocks {
         return RecordTable.NONE;
     }
 
-    /** Takes the block that a snapshot says is taken. @return whether it was free. */
+    /** Allocates a specific block from a snapshot. Returns false if it is not free. */
     boolean takeAt(final int start, final int length) {
         for (int i = 0; i < ranges; i++) {
             if (starts[i] <= start && start + length <= starts[i] + lengths[i]) {

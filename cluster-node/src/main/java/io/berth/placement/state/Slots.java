@@ -7,24 +7,21 @@ import io.berth.schemas.snapshot.SharedSlotsEncoder;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Who holds the slots of sandboxes. A slot is named by one int, made of its sandbox and its number
- * there.
- *
- * <p>The only slot of a sandbox is in the row of the sandbox. The slots of a shared one take memory
- * while they are held.
+ * Tracks the holders of sandbox slots. A slot is an int that packs sandbox index and slot number. A
+ * single-slot sandbox stores its slot in its row; shared slots use hash maps while held.
  */
 public final class Slots {
-    /** Held slots of shared sandboxes in a cell: the counts of functions have room for them. */
+    /** Maximum held slots of shared sandboxes in a cluster, so that function counters fit. */
     private static final int MAX_SHARED = CellIds.MAX_INDICES;
 
     private static final int NUMBER_SHIFT = Integer.numberOfTrailingZeros(CellIds.MAX_INDICES);
 
     private final SandboxTable sandboxes;
 
-    // By slot, and never iterated.
+    // Keyed by slot and never iterated, so hash order cannot affect a decision.
     private final Long2LongHashMap tokens = new Long2LongHashMap(Long.MIN_VALUE);
 
-    /** Index of the holder, then one bit: its run is reported lost. */
+    /** Maps a slot to {@code holder << 1 | reportedLost}. */
     private final Long2LongHashMap holders = new Long2LongHashMap(Long.MIN_VALUE);
 
     Slots(final SandboxTable sandboxes) {
@@ -39,12 +36,12 @@ public final class Slots {
         return slot & CellIds.MAX_INDICES - 1;
     }
 
-    /** From 0, as messages name it. */
+    /** Returns the slot's number within its sandbox, from 0, as used in messages. */
     public static int numberOf(final int slot) {
         return slot >>> NUMBER_SHIFT;
     }
 
-    /** Whether a sandbox of its kind can have a slot with this number. */
+    /** Returns whether the slot number is valid for this sandbox. */
     public boolean isPossible(final int sandbox, final int number) {
         return number == 0
                 || number > 0 && number < Limits.MAX_PER_SANDBOX && sandboxes.isShared(sandbox);
@@ -55,12 +52,12 @@ public final class Slots {
         return tokens.size() >= MAX_SHARED;
     }
 
-    /** Held slots of shared sandboxes. */
+    /** Returns the number of held slots in shared sandboxes. */
     public int shared() {
         return tokens.size();
     }
 
-    // ---- of a sandbox
+    // ---- per sandbox
 
     private long heldBits(final int sandbox) {
         final int held = sandboxes.get(sandbox, SandboxTable.HELD);
@@ -78,7 +75,7 @@ public final class Slots {
         return lowest(sandbox, heldBits(sandbox));
     }
 
-    /** The next held slot of the same sandbox, or -1; this one may be free by now. */
+    /** Returns the sandbox's next held slot, or -1. The given slot may already be free. */
     public int next(final int slot) {
         return lowest(sandboxOf(slot), heldBits(sandboxOf(slot)) & -2L << numberOf(slot));
     }
@@ -97,7 +94,7 @@ public final class Slots {
         return NONE;
     }
 
-    // ---- of a slot
+    // ---- per slot
 
     private boolean isShared(final int slot) {
         return sandboxes.isShared(sandboxOf(slot));
@@ -107,21 +104,19 @@ public final class Slots {
         return (heldBits(sandboxOf(slot)) >>> numberOf(slot) & 1) != 0;
     }
 
-    /** Of a held slot. */
+    /** Returns the fencing token of a held slot. */
     public long token(final int slot) {
         return isShared(slot) ? tokens.get(slot) : sandboxes.get(slot, SandboxTable.TOKEN);
     }
 
-    /** The invocation of a held slot; -1: it was told LOST. */
+    /** Returns the invocation in a held slot, or -1 if it was reported LOST. */
     public int holder(final int slot) {
         return isShared(slot)
                 ? (int) (holders.get(slot) >> 1)
                 : sandboxes.get(slot, SandboxTable.INVOCATION);
     }
 
-    /**
-     * Whether a report says that the worker knows the token of the held slot and does not run it.
-     */
+    /** Returns whether the worker reported that it knows the slot's token but is not running it. */
     public boolean isReportedLost(final int slot) {
         return (isShared(slot)
                         ? holders.get(slot) & 1
@@ -141,7 +136,7 @@ public final class Slots {
         holders.put(slot, (long) holder << 1 | (isLost ? 1 : 0));
     }
 
-    /** Takes the free slot with the lowest number. A report from before knows nothing of it. */
+    /** Takes the lowest free slot and clears its reported-lost flag. */
     public int hold(final int sandbox, final int invocation, final long token) {
         final long before = heldBits(sandbox);
         final int slot = lowest(sandbox, ~before);
@@ -158,7 +153,7 @@ public final class Slots {
         return slot;
     }
 
-    /** The slot stays held, by nobody. */
+    /** Removes the slot's holder but keeps the slot held. */
     public void disown(final int slot) {
         if (isShared(slot)) {
             put(slot, NONE, isReportedLost(slot));
@@ -180,9 +175,9 @@ public final class Slots {
         }
     }
 
-    // ---- what the rows lack, for digests and snapshots
+    // ---- data outside the rows, for digests and snapshots
 
-    /** Held slots of a record of the table that are not in its row. */
+    /** Returns the number of held slots stored outside this row: 0 unless it is shared. */
     public int besideRow(final int index) {
         return sandboxes.isLive(index) && sandboxes.isShared(index) ? held(index) : 0;
     }
@@ -206,9 +201,7 @@ public final class Slots {
         }
     }
 
-    /**
-     * @return whether these are the held slots of a shared sandbox.
-     */
+    /** Loads a shared sandbox's held slots. Returns false if they do not match its row. */
     boolean read(final SharedSlotsDecoder message) {
         final int sandbox = message.sandbox();
         final SharedSlotsDecoder.SlotsDecoder from = message.slots();

@@ -22,7 +22,7 @@ public final class StateDigest {
         return this;
     }
 
-    /** Adds so many values as there are masks, each without the bits that its mask has not. */
+    /** Adds one value per mask, each ANDed with its mask. */
     StateDigest add(final long[] values, final int from, final long[] masks) {
         long h = hash;
         for (int i = 0; i < masks.length; i++) {

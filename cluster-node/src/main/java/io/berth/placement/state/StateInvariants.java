@@ -7,9 +7,8 @@ import static io.berth.placement.state.RecordTable.NO_SESSION;
 import io.berth.schemas.protocol.WorkerState;
 
 /**
- * Recounts everything from the tables and says what does not agree: held slots against what is
- * owed, counts, sums, lists, deadlines, indexes. Walks the whole state, so it is for tests and for
- * the simulation, which calls it after every entry.
+ * Checks counts, lists, deadlines and indexes against a full recount of the tables. It walks the
+ * whole state, so only tests and the simulation use it.
  */
 public final class StateInvariants {
     private final PlacementState state;
@@ -30,9 +29,7 @@ public final class StateInvariants {
         cell = state.cell;
     }
 
-    /**
-     * @return null where all holds, else one line that says what does not.
-     */
+    /** Returns a one-line description of the first violation, or null if there is none. */
     public static String check(final PlacementState state) {
         try {
             new StateInvariants(state).checkAll();
@@ -42,7 +39,6 @@ public final class StateInvariants {
         }
     }
 
-    /** What does not hold. */
     private static final class Violation extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -58,7 +54,7 @@ public final class StateInvariants {
         }
     }
 
-    /** A column of a record is what was recounted. */
+    /** Asserts that a record's column equals the recounted value. */
     static void equal(
             final String what,
             final RecordTable table,

@@ -19,10 +19,7 @@ import io.berth.wire.RecordFields;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
-/**
- * Reads snapshot records into a fresh state; refuses what is cut off, altered, out of order or not
- * known.
- */
+/** Loads a snapshot into a fresh state. Rejects truncated, altered, misordered or unknown data. */
 public abstract class StateSnapshotLoader implements SnapshotLoader {
     private static final int MAX_COMMANDS_OF_A_SLOT = 8;
     private static final int MORE_COMMANDS = 1 << 16;
@@ -43,10 +40,10 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
         this.state = state;
     }
 
-    /** Takes what the snapshot holds of the log. */
+    /** Restores the entry count and the rolling digests. */
     protected abstract void restoreLog(long entries, long rollingDigest, long digestBefore);
 
-    /** From here on decisions are by this policy. */
+    /** Installs the snapshot's policy. */
     protected abstract void apply(PolicySettings policy);
 
     @Override
@@ -84,7 +81,8 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
             read(templateId, buffer, offset);
         } catch (final IndexOutOfBoundsException | NegativeArraySizeException e) {
             throw new SnapshotException(
-                    "snapshot refused: record " + records + " names a place outside its table", e);
+                    "snapshot refused: record " + records + " refers to an index outside its table",
+                    e);
         }
         if (!isDone) {
             StateSnapshotWriter.addBytes(recordsDigest, buffer, offset, length);
@@ -133,7 +131,7 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
             case SharedSlotsDecoder.TEMPLATE_ID:
                 if (!state.slots.read(
                         new SharedSlotsDecoder().wrapAndApplyHeader(buffer, offset, header))) {
-                    throw refused("slots that their sandbox does not hold");
+                    throw refused("shared slots do not match their sandbox");
                 }
                 break;
             case SnapshotEndDecoder.TEMPLATE_ID:
@@ -176,9 +174,8 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
     }
 
     /**
-     * Commands have no bound of their own but follow from sandboxes and calls; without one here a
-     * single altered index would make the table hundreds of megabytes before the snapshot is
-     * refused.
+     * Returns the table's index limit. The unbounded command table gets a derived limit, so that
+     * one corrupt index cannot allocate hundreds of megabytes.
      */
     private int mostOf(final RecordTable table) {
         return table == state.commands
@@ -203,15 +200,12 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
         }
     }
 
-    /**
-     * Makes a row live; that of the cell, those of request slots and what belongs to a record from
-     * before are so already.
-     */
+    /** Makes a row live. The cluster row, request slots and later-level rows must be already. */
     private int open(final RecordTable table, final RecordFormat format, final int index) {
         final boolean isOpen =
                 table == state.cell || table == state.requestSlots || format != table.format();
         if (index < 0 || index >= mostOf(table) || table.isLive(index) != isOpen) {
-            throw refused("index " + index + " is not one of its table");
+            throw refused("index " + index + " is invalid for its table");
         }
         if (!isOpen) {
             table.restoreLive(index, 0);
@@ -254,7 +248,7 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
                 return table;
             }
         }
-        throw refused("template " + templateId + " is of no table");
+        throw refused("template " + templateId + " matches no table");
     }
 
     private void readDeadlines(final DeadlinesDecoder.RecordsDecoder from) {
@@ -262,7 +256,7 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
             from.next();
             if (!state.deadlines.restore(
                     from.kind(), from.owner(), from.keyDeadlineNs(), from.deadlineNs())) {
-                throw refused("a deadline belongs to no record, or to another place");
+                throw refused("a deadline has no valid record or is out of heap order");
             }
         }
     }
@@ -277,16 +271,16 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
                             + " were read");
         }
         if (end.recordsDigest() != recordsDigest.value()) {
-            throw refused("bytes differ from what was written");
+            throw refused("checksum mismatch: the snapshot is corrupt");
         }
         if (!hasCell) {
-            throw refused("no record of the cell");
+            throw refused("the cluster record is missing");
         }
         if (state.isInitialised() != (state.policy != null)) {
             throw refused("settings without a policy, or a policy without settings");
         }
         if (!IndexRebuilder.rebuild(state)) {
-            throw refused("records do not fit together");
+            throw refused("the records are inconsistent with each other");
         }
         if (end.structuralDigest() != StructuralDigest.of(state)) {
             throw refused("the digest of the state differs from the one written");

@@ -20,11 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Writes the state as snapshot records of at most 8 KiB: header, settings, cell, the tables, free
- * records, deadlines, policy, labels, histograms, feature level, what came with it to the tables,
- * end; in the order of their template ids, records of a table in the order of their indices.
- */
+/** Writes the state as snapshot records of at most 8 KiB, ordered by template ID and row index. */
 public final class StateSnapshotWriter {
     private static final int BUFFER_BYTES = 8192;
     private static final int FIXED_BYTES = 32;
@@ -136,7 +132,7 @@ public final class StateSnapshotWriter {
         sink.onRecord(buffer, 0, length);
     }
 
-    /** Whole words of eight bytes first, what is left byte by byte, then the length. */
+    /** Digests the bytes as 64-bit words, then any remaining bytes, then the length. */
     static void addBytes(
             final StateDigest digest,
             final org.agrona.DirectBuffer bytes,

@@ -1,10 +1,8 @@
 package io.berth.placement.state;
 
 /**
- * The digest of the state (rule 37): settings, policy, labels, cell record, then the tables in the
- * order tenants, functions, workers, sandboxes, clients, invocations, commands, histograms, each by
- * index with its free list, then the used request slots by client, then the deadlines in the order
- * of their heap. Indexes and counts that are made from these are not in it.
+ * The digest of the state (rule 37): settings, policy, labels, cluster record, each table by index
+ * with its free list, used request slots by client, and deadlines. Derived data is excluded.
  */
 public final class StructuralDigest {
     private StructuralDigest() {}

@@ -1,8 +1,6 @@
 package io.berth.placement.state;
 
-/**
- * What is done for each sandbox of a worker, one after another: bits of {@link WorkerTable#SWEEP}.
- */
+/** The actions that a sweep applies to a worker's sandboxes: bits of {@link WorkerTable#SWEEP}. */
 public final class SweepKind {
     public static final int DEATH = 1;
     public static final int BACK_IN_POOL = 2;
@@ -11,14 +9,12 @@ public final class SweepKind {
     public static final int STOP_ALL = 16;
     public static final int STOP_STALE = 32;
 
-    /** Who has counted on a run there tries again. */
+    /** Reschedules the functions that were waiting for a run on this worker to finish. */
     public static final int RETRY = 64;
 
     private SweepKind() {}
 
-    /**
-     * @return whether provisioned sandboxes come into the counts or leave them by the sweep.
-     */
+    /** Returns whether the sweep changes the counts of provisioned sandboxes. */
     public static boolean isRecount(final int sweep) {
         return (sweep & (DEATH | BACK_IN_POOL | STOP_IDLE)) != 0;
     }

@@ -1,8 +1,8 @@
 package io.berth.placement.state;
 
 /**
- * The memory that each tenant holds, and the weights of the active tenants, which have a sandbox or
- * a waiting call. All of it follows from the tables, and is counted again after a load.
+ * Tracks each tenant's memory, and the total weight of active tenants: those with a sandbox or a
+ * queued call. Derived from the tables.
  */
 public final class TenantMemory {
     private final TenantTable tenants;
@@ -17,9 +17,7 @@ public final class TenantMemory {
         return sandboxState != SandboxTable.STOPPING && sandboxState != SandboxTable.LOST;
     }
 
-    /**
-     * A sandbox of the tenant enters the state, or leaves it if its memory is given as negative.
-     */
+    /** Counts a sandbox that enters a state or, with negative {@code memoryMb}, leaves it. */
     public void count(final int tenant, final int sandboxState, final int memoryMb) {
         tenants.add(tenant, TenantTable.USED_MB, memoryMb);
         if (sandboxState == SandboxTable.IDLE) {
@@ -33,7 +31,7 @@ public final class TenantMemory {
         }
     }
 
-    /** The memory, the queue or the weight of the tenant has changed. */
+    /** Updates the tenant's active weight after its memory, queue or weight has changed. */
     public void recount(final int tenant) {
         final boolean isActive =
                 tenants.get(tenant, TenantTable.HELD_MB) > 0

@@ -1,9 +1,8 @@
 package io.berth.placement.state;
 
 /**
- * The tenants that wait for capacity, by the round in which they have deficit left, then by index:
- * those that may have a use for what is free, and aside those that are skipped until more comes
- * free.
+ * The tenants that wait for capacity, ordered by the next round in which they have deficit, then by
+ * index. Tenants that cannot use the free capacity are set aside until more is freed.
  */
 public final class TenantQueue extends LeftistHeap {
     private final CellTable cell;
@@ -35,9 +34,7 @@ public final class TenantQueue extends LeftistHeap {
         return keyA == keyB ? a < b : keyA < keyB;
     }
 
-    /**
-     * @return the tenant that comes next, or -1.
-     */
+    /** Returns the next tenant, or -1. */
     public int first() {
         return cell.get(CellTable.QUEUE_ROOT);
     }

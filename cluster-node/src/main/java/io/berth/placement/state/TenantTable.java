@@ -7,79 +7,69 @@ import io.berth.schemas.snapshot.TenantQuotasEncoder;
 public final class TenantTable extends RecordTable {
     private static final RowLayout ROW = new RowLayout(new TenantEncoder());
 
-    /** Sum of what its functions reserve. */
+    /** Total reserved concurrency of the tenant's functions. */
     public static final LongColumn RESERVED = ROW.word("reserved");
 
-    /** What it may still take in this round of deficit round robin. */
+    /** The tenant's remaining credit in deficit round robin. */
     public static final LongColumn DEFICIT_MB = ROW.word("deficitMb");
 
-    /** Round of deficit round robin in which its deficit was last brought up to date. */
+    /** The round in which the tenant's deficit was last updated. */
     public static final LongColumn ROUND = ROW.word("round");
 
-    /** First round in which it has deficit left. */
+    /** The first round in which the tenant has deficit left. */
     public static final LongColumn NEXT_ROUND = ROW.word("turn");
 
-    /**
-     * Place among the tenants that wait for capacity: its next round, 0 where some is being freed
-     * for it.
-     */
+    /** Sort key in {@link TenantQueue}: the next round, or 0 if a start is prepaid. */
     public static final LongColumn QUEUE_KEY = ROW.word("turnKey");
 
-    /** Memory given to it while someone waited for capacity. */
+    /** Total memory charged to the tenant while capacity was contended. */
     public static final LongColumn SERVED_MB = ROW.word("servedMb");
 
-    /** Times that slots came free for its other functions. */
+    /** A counter that advances whenever a slot is freed that any of its functions could use. */
     public static final LongColumn SLOT_STAMP = ROW.word("slotStamp");
 
-    /** Capacity event at which all that waits for capacity was tried in vain; -1: not yet. */
+    /** The capacity stamp at which none of the tenant's functions could be served, or -1. */
     public static final LongColumn SKIPPED_AT = ROW.word("passedAt", -1);
 
-    /** Capacity event since which it holds capacity; -1: it does not. */
+    /** The capacity stamp at which the tenant began blocking others to gather capacity, or -1. */
     public static final LongColumn HOLDS_AT = ROW.word("holdsAt", -1);
 
-    /** Cluster time since it gathers capacity without having got any; 0: it does not. */
+    /** Cluster time when the tenant began gathering capacity, or 0 if it is not gathering. */
     public static final LongColumn GATHERS_SINCE_NS = ROW.word("gathersSinceNs");
 
-    /** Capacity event at which its waiters were tried in vain; -2: none was. */
+    /** The stamp of the tenant's last unsuccessful attempt, or -2 for none. */
     public static final LongColumn TRIED_STAMP = ROW.word("triedStamp", -2);
 
-    /** Most slots held. */
+    /** Maximum number of held slots. */
     public static final IntColumn CONCURRENCY_LIMIT = ROW.int32("concurrencyLimit");
 
-    /** Slots held. */
+    /** Number of held slots. */
     public static final IntColumn IN_FLIGHT = ROW.int32("inFlight");
 
-    /** Previous in the list of tenants with freed slots. */
+    /** Link in the list of tenants that have functions to serve. */
     static final IntColumn WORK_PREVIOUS = ROW.index("workPrevious");
 
-    /** Next in the list of tenants with freed slots. */
     static final IntColumn WORK_NEXT = ROW.index("workNext");
 
-    /**
-     * 0: not in the list of tenants with freed slots; above 1: 2 plus the function that ends the
-     * round.
-     */
+    /** 1 if the tenant is in the list of tenants that have functions to serve, else 0. */
     public static final IntColumn IN_WORK = ROW.int32("inWork");
 
-    /** Share of freed capacity against other tenants. */
+    /** The tenant's weight when capacity is shared between tenants. */
     public static final IntColumn WEIGHT = ROW.int32("weight", 1);
 
-    /** Bound of what waits over all its functions. */
+    /** Maximum number of queued invocations across all the tenant's functions. */
     public static final IntColumn MAX_QUEUED = ROW.int32("maxQueued");
 
     /** Slots held by functions with a reservation. */
     public static final IntColumn RESERVED_IN_FLIGHT = ROW.int32("reservedInFlight");
 
-    /** Invocations that wait, over all its functions. */
+    /** Number of queued invocations across all the tenant's functions. */
     public static final IntColumn QUEUED = ROW.int32("queued");
 
-    /** Functions that wait for capacity. */
+    /** Number of the tenant's functions that wait for capacity. */
     public static final IntColumn CAPACITY_WAITERS = ROW.int32("roomWaiters");
 
-    /**
-     * Lowest bit: some of what waits for capacity was tried before its round; above it: how often
-     * that was tried again.
-     */
+    /** Bit 0 means that a function was tried before the tenant's round; the rest counts retries. */
     public static final IntColumn RETRIES = ROW.int32("looksAgain");
 
     static {
@@ -91,16 +81,16 @@ public final class TenantTable extends RecordTable {
     static final IntColumn HEAP_PARENT = ROW.index();
     static final IntColumn HEAP_RANK = ROW.bits(8);
 
-    /** First of its functions that are to be tried. */
+    /** Root of the heap of functions that are ready to be tried. */
     static final IntColumn RUNNABLE_ROOT = ROW.index();
 
-    /** First of its functions that wait for one of its slots. */
+    /** Root of the heap of functions that wait for a tenant slot. */
     static final IntColumn SLOT_ROOT = ROW.index();
 
-    /** First of its functions that wait for capacity and are to be tried. */
+    /** Root of the heap of functions that wait for capacity and are due to be tried. */
     static final IntColumn CAPACITY_ROOT = ROW.index();
 
-    /** First of its functions that wait for capacity and were tried in vain. */
+    /** Root of the heap of functions that wait for capacity and were already tried. */
     static final IntColumn TRIED_ROOT = ROW.index();
 
     public static final TextColumn NAME = ROW.text("name");
@@ -110,16 +100,16 @@ public final class TenantTable extends RecordTable {
         ROW.derived();
     }
 
-    /** Open booking of its functions that was granted first. */
+    /** The tenant's oldest open booking. */
     static final IntColumn BOOKING_HEAD = ROW.index();
 
-    /** Open booking of its functions that was granted last. */
+    /** The tenant's newest open booking. */
     static final IntColumn BOOKING_TAIL = ROW.index();
 
     /** Sum of {@link FunctionTable#ENDING} over its functions without a reservation. */
     public static final IntColumn UNRESERVED_ENDING = ROW.bits(21);
 
-    /** Its functions that hold a slot. */
+    /** Number of the tenant's functions that hold a slot. */
     public static final IntColumn ACTIVE_FUNCTIONS = ROW.bits(21);
 
     /** Memory of its sandboxes, without those that are stopping or lost. */
@@ -141,13 +131,13 @@ public final class TenantTable extends RecordTable {
         ROW.sinceLevel(3, new TenantQuotasEncoder());
     }
 
-    /** The most that {@link #USED_MB} may reach by a start; 0 if it has no quota. */
+    /** The limit on {@link #USED_MB} for new starts, or 0 for no quota. */
     public static final IntColumn MEMORY_QUOTA_MB = ROW.int32("memoryQuotaMb");
 
-    /** The most code that nodes store for it; 0 if it has no quota. */
+    /** The limit on the tenant's stored code, or 0 for no quota. */
     public static final IntColumn CODE_QUOTA_MB = ROW.int32("codeQuotaMb");
 
-    /** The ends of its {@link PlacementState#idleFunctions}. */
+    /** Head and tail of the tenant's list in {@link PlacementState#idleFunctions}. */
     static final IntColumn IDLE_HEAD = ROW.index("idleHead");
 
     static final IntColumn IDLE_TAIL = ROW.index("idleTail");

@@ -1,8 +1,4 @@
 package io.berth.placement.state;
 
-/**
- * A column of texts, which lie beside the rows.
- *
- * @param place among those of its table.
- */
+/** A text column, stored outside the rows. {@code place} is its index among the table's texts. */
 record TextColumn(int place) {}

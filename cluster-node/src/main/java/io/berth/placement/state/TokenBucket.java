@@ -1,10 +1,9 @@
 package io.berth.placement.state;
 
 /**
- * A token bucket in exact integers. The level is in token-nanoseconds: {@code size × periodNs} is
- * full, a token is worth one period, each nanosecond adds {@code size}, never above full. So {@code
- * size} tokens come back in each period, continuously, and nothing is ever rounded away. With sizes
- * up to 1,000,000 and periods up to an hour no step leaves 63 bits.
+ * A token bucket in exact integer arithmetic. The level is in token-nanoseconds: a token is worth
+ * one period, and each nanosecond adds {@code size}, up to {@code size × periodNs}. Sizes up to
+ * 1,000,000 and periods up to an hour cannot overflow.
  */
 public final class TokenBucket {
     private TokenBucket() {}
@@ -14,8 +13,7 @@ public final class TokenBucket {
     }
 
     /**
-     * @return the level now of a bucket that had {@code level} at {@code atNs}, cut to what is full
-     *     for this size and period.
+     * Returns the current level, capped at full, of a bucket with {@code level} at {@code atNs}.
      */
     public static long levelAt(
             final long level,
@@ -32,20 +30,14 @@ public final class TokenBucket {
         return refilled < full ? refilled : full;
     }
 
-    /**
-     * @return a level of as many tokens and parts of one, where a token is worth another period;
-     *     rounded down.
-     */
+    /** Converts a level to a new period, keeping the number of tokens and rounding down. */
     public static long inPeriod(final long level, final long periodNs, final long newPeriodNs) {
         return periodNs == newPeriodNs
                 ? level
                 : level / periodNs * newPeriodNs + scaled(level % periodNs, newPeriodNs, periodNs);
     }
 
-    /**
-     * @return {@code part × by / of}, rounded down, for a part below {@code of}: bit by bit, as the
-     *     product may have more than 63.
-     */
+    /** Returns {@code part × by / of}, rounded down, without overflow. Needs {@code part < of}. */
     private static long scaled(final long part, final long by, final long of) {
         if (part == 0) {
             // Most buckets are full.
@@ -71,16 +63,12 @@ public final class TokenBucket {
         return quotient;
     }
 
-    /**
-     * @return whole tokens in the level.
-     */
+    /** Returns the number of whole tokens at this level. */
     public static long tokens(final long level, final long periodNs) {
         return level / periodNs;
     }
 
-    /**
-     * @return nanoseconds until the level holds a token, 0 where it does.
-     */
+    /** Returns the time until the bucket holds a token, or 0 if it already does. */
     public static long untilNextNs(final long level, final long size, final long periodNs) {
         return level >= periodNs ? 0 : (periodNs - level + size - 1) / size;
     }

@@ -4,9 +4,9 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import java.util.function.IntUnaryOperator;
 
-/** Which deployments, versions and aliases belong to which function. Made from the tables. */
+/** Links functions to their deployment rows, versions and aliases. Derived from the tables. */
 public final class VersionIndex {
-    /** Of each function, by index, so that a loaded copy has the same order. */
+    /** Each function's aliases in index order, so that the order survives a snapshot load. */
     public final IndexList aliasesOf;
 
     private final IndexList versionsOf;
@@ -36,7 +36,7 @@ public final class VersionIndex {
                         AliasTable.NEXT);
     }
 
-    /** The record of the function in {@link DeploymentTable}, made where it has none. */
+    /** Returns the function's row in {@link DeploymentTable}, creating it if necessary. */
     public int deployment(final int function) {
         if (functions.get(function, FunctionTable.DEPLOYMENT) == NONE) {
             final int row = deployments.allocate();
@@ -52,14 +52,14 @@ public final class VersionIndex {
         return row == NONE ? "" : deployments.get(row, DeploymentTable.DOCUMENT);
     }
 
-    /** The number of a published version; 0: it is none. */
+    /** Returns the version number, or 0 if the function is not a published version. */
     public int number(final int function) {
         return functions.isVersion(function)
                 ? deployments.get(deployment(function), DeploymentTable.NUMBER)
                 : 0;
     }
 
-    /** The version with this number, for 0 the function itself; -1: none, or deleted. */
+    /** Returns the live version with this number (the function itself for 0), or -1. */
     public int find(final int base, final int number) {
         int version = base;
         while (version != NONE && number(version) != number) {
@@ -68,7 +68,7 @@ public final class VersionIndex {
         return version;
     }
 
-    /** As {@link FunctionTable#nextVersion}, without deleted ones. */
+    /** Like {@link FunctionTable#nextVersion}, but skips deleted versions. */
     public int nextLive(final int function) {
         int next = functions.nextVersion(function);
         while (next != NONE && functions.get(next, FunctionTable.DELETED) == 1) {
@@ -77,7 +77,7 @@ public final class VersionIndex {
         return next;
     }
 
-    /** The newest version, or the function itself where it has none. */
+    /** Returns the newest version, or the function itself if it has no versions. */
     public int newest(final int base) {
         int newest = base;
         while (nextLive(newest) != NONE) {
@@ -95,7 +95,7 @@ public final class VersionIndex {
         return alias;
     }
 
-    /** Makes a new function the newest version of another. */
+    /** Registers a new function record as the newest version of {@code base}. */
     public void addVersion(final int base, final int version, final int number) {
         deployments.set(deployment(base), DeploymentTable.NUMBER, number);
         deployments.set(deployment(version), DeploymentTable.NUMBER, number);
@@ -112,7 +112,7 @@ public final class VersionIndex {
         insert(versionsOf, base, version, this::number);
     }
 
-    /** Enters an alias whose record names its function. */
+    /** Adds an alias to its function's list. Its FUNCTION column must be set. */
     public void addAlias(final int alias) {
         insert(aliasesOf, aliases.get(alias, AliasTable.FUNCTION), alias, index -> index);
     }
@@ -130,7 +130,7 @@ public final class VersionIndex {
         }
     }
 
-    /** The record of the function is about to be freed. */
+    /** Unlinks the function and frees its deployment row, before its record is freed. */
     public void forget(final int function) {
         if (functions.isVersion(function)) {
             versionsOf.remove(functions.baseOf(function), function);
@@ -140,7 +140,7 @@ public final class VersionIndex {
         }
     }
 
-    /** Makes all anew after a load. @return whether the records fit together. */
+    /** Rebuilds the index after a snapshot load. Returns false if the records are inconsistent. */
     boolean rebuild() {
         for (int row = 0; row < deployments.highWater(); row++) {
             if (deployments.isLive(row) && !restore(row)) {

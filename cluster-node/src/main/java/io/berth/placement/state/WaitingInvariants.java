@@ -2,9 +2,7 @@ package io.berth.placement.state;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-/**
- * Recounts who waits for what, and walks the heaps where they do: part of {@link StateInvariants}.
- */
+/** Part of {@link StateInvariants}: the counts and heaps of waiting functions. */
 final class WaitingInvariants {
     private final PlacementState state;
     private final FunctionTable functions;

@@ -7,7 +7,7 @@ import static io.berth.placement.state.StateInvariants.holds;
 
 import io.berth.schemas.protocol.WorkerState;
 
-/** Part of {@link StateInvariants}: workers, what is on them, and the commands to them. */
+/** Part of {@link StateInvariants}: workers, their sandboxes and their commands. */
 final class WorkerInvariants {
     private final PlacementState state;
     private final SandboxTable sandboxes;

@@ -5,9 +5,9 @@ import io.berth.schemas.snapshot.WorkerEncoder;
 import io.berth.schemas.snapshot.WorkerLoadsEncoder;
 import java.util.Arrays;
 
-/** Workers, their sessions, numbers, memory and lists. */
+/** The workers, with their sessions, sequence numbers, memory and lists. */
 public final class WorkerTable extends RecordTable {
-    /** Bits of {@link #DRAINING}: it said so, it is drained by name, its zone is evacuated. */
+    /** Bits of {@link #DRAINING}: at the worker's own request, by name, or by zone evacuation. */
     public static final int BY_ITSELF = 1;
 
     public static final int BY_NAME = 2;
@@ -24,10 +24,10 @@ public final class WorkerTable extends RecordTable {
     /** Registration epoch of the last accepted Hello. */
     public static final LongColumn REGISTRATION_EPOCH = ROW.word("registrationEpoch");
 
-    /** Cluster time when it was last heard. */
+    /** Cluster time of the worker's last message. */
     public static final LongColumn LAST_HEARD_NS = ROW.word("lastHeardNs");
 
-    /** Leadership term when it was last heard. */
+    /** Leadership term of the worker's last message. */
     public static final LongColumn LAST_HEARD_TERM = ROW.word("lastHeardTerm");
 
     /** Number of the last event applied. */
@@ -39,31 +39,31 @@ public final class WorkerTable extends RecordTable {
     /** Number of the last command issued. */
     public static final LongColumn LAST_COMMAND_ISSUED = ROW.word("lastCommandIssued");
 
-    /** Labels that it carries, a bit each. */
+    /** The worker's labels, one bit each. */
     public static final LongColumn LABELS = ROW.word("labels");
 
-    /** Greedy-dual clock. */
+    /** The greedy-dual clock: the highest worth of any sandbox evicted from this worker. */
     public static final LongColumn EVICTION_CLOCK = ROW.word("evictionClock");
 
-    /** Incarnation: random, compared for equality only. */
+    /** A random ID of the worker's incarnation, compared only for equality. */
     public static final LongColumn INCARNATION = ROW.word("incarnation");
 
-    /** Its deadline; 0: none. */
+    /** End of the worker's silence timeout or grace period, or 0 for none. */
     static final LongColumn DEADLINE_NS = ROW.word();
 
     /** Root of the tree of its idle sandboxes. */
     static final IntColumn IDLE_ROOT = ROW.index("idleRoot");
 
-    /** Idle sandboxes. */
+    /** Number of idle sandboxes. */
     static final IntColumn IDLE = ROW.int32("idle");
 
     /** Memory held by idle sandboxes. */
     public static final IntColumn IDLE_MB = ROW.int32("idleMb");
 
-    /** Sandboxes with a held slot. */
+    /** Number of sandboxes with a held slot. */
     public static final IntColumn BUSY = ROW.int32("busy");
 
-    /** Registration epoch of the Hello that made the record. */
+    /** Registration epoch of the worker's first Hello. */
     public static final LongColumn FIRST_EPOCH = ROW.word("firstEpoch");
 
     /** Nonce of the last accepted Hello, upper half. */
@@ -72,34 +72,33 @@ public final class WorkerTable extends RecordTable {
     /** Nonce of the last accepted Hello, lower half. */
     public static final LongColumn NONCE_LOW = ROW.word("nonceLow");
 
-    /** Id of the report under way or last judged. */
+    /** ID of the worker's current or most recent sandbox report. */
     public static final LongColumn REPORT_ID = ROW.word("reportId");
 
-    /** Last command that it knew, as that report says. */
+    /** The last command that the worker had applied, according to its report. */
     public static final LongColumn REPORT_LAST_COMMAND = ROW.word("reportLastCommand");
 
-    /** Last event that it had sent, as that report says. */
+    /** The last event that the worker had sent, according to its report. */
     public static final LongColumn REPORT_LAST_EVENT = ROW.word("reportLastEvent");
 
-    /** Avoided for starts until then; 0: not suspect. */
+    /** Cluster time until which starts avoid this worker, or 0 if it is not suspect. */
     public static final LongColumn SUSPECT_UNTIL_NS = ROW.word("suspectUntilNs");
 
-    /** Deadline of its drain by name; 0: none. */
+    /** Deadline of the worker's drain by name, or 0 for none. */
     public static final LongColumn DRAIN_UNTIL_NS = ROW.word("drainUntilNs");
 
     /** When unconfirmed commands are sent again. */
     static final LongColumn RESEND_DEADLINE_NS = ROW.word();
 
-    /** When a suspicion ends. */
+    /** When the worker stops being suspect. */
     static final LongColumn SUSPECT_DEADLINE_NS = ROW.word();
 
-    /** When a drain ends. */
+    /** When a drain's deadline passes and the remaining sandboxes are stopped. */
     static final LongColumn DRAIN_DEADLINE_NS = ROW.word();
 
-    /** As WorkerState. */
+    /** The WorkerState. */
     public static final IntColumn STATE = ROW.bits("state", 3);
 
-    /** Its zone. */
     public static final IntColumn ZONE = ROW.bits("zone", 6);
 
     /** Memory for sandboxes. */
@@ -111,16 +110,15 @@ public final class WorkerTable extends RecordTable {
     /** Memory held by stopping sandboxes. */
     public static final IntColumn STOPPING_MB = ROW.int32("stoppingMb");
 
-    /** Most sandboxes. */
     public static final IntColumn MAX_SANDBOXES = ROW.int32("maxSandboxes");
 
-    /** Sandboxes in any state. */
+    /** Number of sandboxes in any state. */
     public static final IntColumn SANDBOXES = ROW.int32("sandboxes");
 
-    /** Starting sandboxes. */
+    /** Number of starting sandboxes. */
     public static final IntColumn STARTING = ROW.int32("starting");
 
-    /** Stopping sandboxes. */
+    /** Number of stopping sandboxes. */
     public static final IntColumn STOPPING = ROW.int32("stopping");
 
     /** Oldest unconfirmed command. */
@@ -129,50 +127,48 @@ public final class WorkerTable extends RecordTable {
     /** Newest unconfirmed command. */
     static final IntColumn COMMAND_TAIL = ROW.int32("commandTail", NONE);
 
-    /** Unconfirmed commands. */
+    /** Number of unconfirmed commands. */
     public static final IntColumn COMMANDS = ROW.int32("commands");
 
-    /** First sandbox. */
+    /** Head of the worker's list of sandboxes. */
     static final IntColumn SANDBOX_HEAD = ROW.index("sandboxHead");
 
-    /** Last sandbox. */
     static final IntColumn SANDBOX_TAIL = ROW.index("sandboxTail");
 
-    /** Chunk of a report that is expected next; -1: no report under way. */
+    /** The next expected report chunk, or -1 if no report is in progress. */
     public static final IntColumn REPORT_NEXT_CHUNK = ROW.int32("reportNextChunk", -1);
 
-    /** Previous in the list of workers with a sweep. */
+    /** Link in the list of workers with a running sweep. */
     static final IntColumn SWEEP_PREVIOUS = ROW.index("sweepPrevious");
 
-    /** Next in the list of workers with a sweep. */
     static final IntColumn SWEEP_NEXT = ROW.index("sweepNext");
 
-    /** What is swept, bits of {@link SweepKind}. */
+    /** The running sweep's {@link SweepKind} bits, or 0 for none. */
     public static final IntColumn SWEEP = ROW.bits("sweep", 8);
 
     /** Next sandbox of the sweep. */
     public static final IntColumn SWEEP_CURSOR = ROW.index("sweepCursor");
 
-    /** 1: its name is free, and what a sweep of its death still finds is released at once. */
+    /** 1 if the dead worker's name is free and its death sweep releases slots immediately. */
     public static final IntColumn RELEASE_AT_ONCE = ROW.bits("releaseAtOnce", 1);
 
-    /** Why it takes nothing new, a bit each. */
+    /** The reasons why the worker is draining: BY_ITSELF, BY_NAME and BY_ZONE bits. */
     public static final IntColumn DRAINING = ROW.bits("draining", 3);
 
-    /** Position among the workers that may take starts; -1: none. */
+    /** Position in {@link Candidates}, or -1 if the worker is not ACTIVE. */
     static final IntColumn CANDIDATE = ROW.index("candidate");
 
-    /** Number of its newest report, for its sandboxes; 0: none yet. */
+    /** Stamp with which the newest report marks its sandboxes, or 0 before the first. */
     public static final IntColumn REPORT_STAMP =
             ROW.bits("reportStamp", SandboxTable.REPORT_STAMP_BITS);
 
-    /** Failed starts in a row that count against it. */
+    /** Number of consecutive failed starts blamed on the worker. */
     public static final IntColumn START_FAILURES = ROW.int32("startFailures");
 
-    /** Stops under way of sandboxes that free capacity for a start. */
+    /** Number of evictions in progress on the worker. */
     public static final IntColumn EVICTIONS = ROW.int32("makingRoom");
 
-    /** Times that a good start has ended a row of failed ones there. */
+    /** Number of times that a successful start has reset {@link #START_FAILURES}. */
     public static final IntColumn CLEARINGS = ROW.int32("clearings");
 
     /**
@@ -184,17 +180,17 @@ public final class WorkerTable extends RecordTable {
         ROW.derived();
     }
 
-    /** Where its deadline is in the heap. */
+    /** Positions of the worker's deadlines in their heaps. */
     static final IntColumn DEADLINE_PLACE = ROW.index();
 
     static final IntColumn RESEND_DEADLINE_PLACE = ROW.index();
     static final IntColumn SUSPECT_DEADLINE_PLACE = ROW.index();
     static final IntColumn DRAIN_DEADLINE_PLACE = ROW.index();
 
-    /** Idle sandboxes that are not in the order of eviction yet. */
+    /** Number of recently idled sandboxes that are not yet in eviction order. */
     public static final IntColumn RECENTS = ROW.bits(5);
 
-    /** These by their place, from 0. */
+    /** The recently idled sandboxes, from position 0. */
     static final IntColumn[] RECENT = new IntColumn[MAX_RECENT];
 
     static {
@@ -208,10 +204,10 @@ public final class WorkerTable extends RecordTable {
         ROW.sinceLevel(2, new BookingWorkersEncoder());
     }
 
-    /** 1: it has sent BookingUse in this registration. */
+    /** 1 if the worker has sent BookingUse in this registration, and so supports bookings. */
     public static final IntColumn TAKES_BOOKINGS = ROW.bits("takesBookings", 1);
 
-    /** Runs so far that began under a booking after its first. */
+    /** Total booked runs started, excluding each booking's first. */
     public static final LongColumn LATER_RUNS = ROW.word("laterRuns");
 
     /** Runs so far under bookings that ended COMPLETED. */
@@ -220,29 +216,29 @@ public final class WorkerTable extends RecordTable {
     /** Runs so far under bookings that ended otherwise. */
     public static final LongColumn BOOKED_FAILED = ROW.word("bookedFailed");
 
-    /** Cluster time at which every long lease that it got is surely over; 0: it got none. */
+    /** Cluster time by which all the worker's long leases have expired, or 0 if it had none. */
     public static final LongColumn LEASED_UNTIL_NS = ROW.word("leasedUntilNs");
 
-    /** Most slots beyond the first that any of its sandboxes has had. */
+    /** The most slots that any of the worker's sandboxes has had, minus one. */
     public static final IntColumn MORE_SLOTS = ROW.bits("moreSlots", 6);
 
     static {
         ROW.sinceLevel(3, new WorkerLoadsEncoder());
     }
 
-    /** Millicores that other programs leave; 0 if it has reported no load. */
+    /** Millicores not used by other programs, or 0 if the worker has reported no load. */
     public static final IntColumn AVAILABLE_CPU = ROW.bits("availableCpu", 22);
 
     /** Speed of one core; 0 if it is not known. */
     public static final IntColumn SPEED = ROW.bits("speed", 16);
 
-    /** Millicores that it may use. */
+    /** Millicores that the worker may use. */
     public static final IntColumn CORES = ROW.bits("cores", 22);
 
-    /** Millicores that nothing uses. */
+    /** Millicores measured as idle. */
     public static final IntColumn IDLE_CPU = ROW.bits("idleCpu", 22);
 
-    /** 1 if it reports a fault of its host. */
+    /** 1 if the worker reports a fault on its host. */
     public static final IntColumn FAULTY = ROW.bits("faulty", 1);
 
     /** Millicores that its starts need: its last report, adjusted for later starts. */
@@ -251,16 +247,14 @@ public final class WorkerTable extends RecordTable {
     /** Millicores that its bookings need: its last report, adjusted for later bookings. */
     public static final LongColumn BOOKED_DEMAND = ROW.saved("bookedDemand", ROW.longBits(40));
 
-    /** Sum of {@link InvocationTable#CPU_CHARGE} over the invocations that are placed there. */
+    /** Sum of {@link InvocationTable#CPU_CHARGE} over the invocations on this worker. */
     public static final LongColumn CHARGED_DEMAND = ROW.saved("chargedDemand", ROW.longBits(40));
 
     WorkerTable() {
         super(ROW);
     }
 
-    /**
-     * @return whether so many commands are not confirmed that it gets nothing new.
-     */
+    /** Returns whether the worker has too many unconfirmed commands to get new work. */
     public boolean isOverfull(final int worker) {
         return get(worker, COMMANDS)
                 > COMMANDS_PER_SLOT * get(worker, MAX_SANDBOXES) * (1 + get(worker, MORE_SLOTS))
