@@ -16,13 +16,13 @@ import io.berth.schemas.protocol.RejectedEncoder;
 import io.berth.schemas.protocol.WaitingEncoder;
 import org.agrona.MutableDirectBuffer;
 
-/** What the state machine says to clients. */
+/** Messages from the state machine to clients. */
 public final class ClientMessages {
     private static final long MAX_UINT32 = 0xFFFF_FFFEL;
 
     private ClientMessages() {}
 
-    /** The client is registered. */
+    /** Confirms a client's registration. */
     public static final class ClientWelcome extends EgressMessage {
         public long nonceHigh;
         public long nonceLow;
@@ -61,7 +61,7 @@ public final class ClientMessages {
         }
     }
 
-    /** The answer to a Hello of a client or a worker that is not let in. */
+    /** Rejects a client's or worker's Hello. */
     public static final class HelloRejected extends EgressMessage {
         public long nonceHigh;
         public long nonceLow;
@@ -89,7 +89,7 @@ public final class ClientMessages {
         }
     }
 
-    /** A message about the request in a slot of a client. */
+    /** A message about the request in one of a client's request slots. */
     public abstract static class RequestMessage extends EgressMessage {
         public long clientId;
         public int requestSlot;
@@ -105,7 +105,7 @@ public final class ClientMessages {
         }
     }
 
-    /** The invocation has a sandbox: the client sends its payload to the worker. */
+    /** Assigns the invocation a sandbox; the client then sends the payload to the worker. */
     public static final class Placed extends RequestMessage {
         public long invocationId;
         public long token;
@@ -120,7 +120,7 @@ public final class ClientMessages {
         public long cellEpoch;
         public PlacementKind kind;
 
-        /** Whose key certifies the placement. */
+        /** Name of the worker, whose key is used to certify the placement. */
         public String workerName;
 
         public String workerEndpoint;
@@ -140,7 +140,7 @@ public final class ClientMessages {
             super(6);
         }
 
-        /** Without name and endpoint: the digest has them from the Hello of this incarnation. */
+        /** Omits the worker's name and endpoint, which its Hello already added to the digest. */
         @Override
         void digest(final StateDigest digest) {
             super.digest(digest);
@@ -179,14 +179,14 @@ public final class ClientMessages {
         }
     }
 
-    /** The invocation waits. */
+    /** Reports that the invocation is queued. */
     public static final class Waiting extends RequestMessage {
         public long invocationId;
 
-        /** Until its deadline. */
+        /** Time until the invocation's deadline. */
         public long remainingNs;
 
-        /** How many wait before it in the queue of its function. */
+        /** Number of invocations ahead in the function's queue. */
         public int position;
 
         private final WaitingEncoder encoder = new WaitingEncoder();
@@ -214,18 +214,18 @@ public final class ClientMessages {
         }
     }
 
-    /** The request is not served. */
+    /** Reports that the request was rejected. */
     public static final class Rejected extends RequestMessage {
         public RejectReason reason;
         public long retryAfterNs;
 
-        /** Id of the function, or index of the tenant, whose limit it is. */
+        /** The function ID or tenant index that owns the limit. */
         public long limitOwnerId;
 
         public long limitCurrent;
         public long limitAllowed;
 
-        /** What it had waited for, where it waited. */
+        /** The reason why the invocation was waiting, or NONE. */
         public RejectReason cause;
 
         private final RejectedEncoder encoder = new RejectedEncoder();
@@ -257,7 +257,7 @@ public final class ClientMessages {
         }
     }
 
-    /** How the invocation ended, where the client can't have that from the worker. */
+    /** Reports an invocation's final state when the client cannot learn it from the worker. */
     public static final class Ended extends RequestMessage {
         public long invocationId;
         public long token;
@@ -287,12 +287,12 @@ public final class ClientMessages {
         }
     }
 
-    /** How a booking ended: runs above the last one never began. */
+    /** Reports the end of a booking. Runs numbered above {@code lastRun} never started. */
     public static final class BookingOver extends RequestMessage {
         public long invocationId;
         public long token;
 
-        /** -1: not known. */
+        /** Number of the last run that started, or -1 if unknown. */
         public long lastRun;
 
         public InvocationState end;
@@ -322,7 +322,7 @@ public final class ClientMessages {
         }
     }
 
-    /** The request never reached the log. */
+    /** Reports that the request never reached the Raft log. */
     public static final class NotKnown extends RequestMessage {
         private final NotKnownEncoder encoder = new NotKnownEncoder();
 
@@ -340,7 +340,7 @@ public final class ClientMessages {
         }
     }
 
-    /** The id that a client asked for by name. */
+    /** Returns the ID of a function that a client looked up by name. */
     public static final class FunctionResolved extends EgressMessage {
         public long correlationId;
         public long functionId;
@@ -371,7 +371,7 @@ public final class ClientMessages {
         }
     }
 
-    /** The client has to register anew. */
+    /** Tells the client to register again. */
     public static final class ClientUnknown extends EgressMessage {
         public long clientId;
         public RejectReason reason;

@@ -7,7 +7,7 @@ import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.InvokeDecoder;
 import java.util.List;
 
-/** What clients say to the state machine. */
+/** Messages from clients to the state machine. */
 public final class ClientRequests {
     private ClientRequests() {}
 
@@ -24,13 +24,13 @@ public final class ClientRequests {
         /** See {@link io.berth.wire.InvokeFlags}. */
         public int flags;
 
-        /** Class 0 (first) to 2. */
+        /** Priority class, from 0 (highest) to 2. */
         public int priority;
 
-        /** Where it runs by preference; 255: anywhere. */
+        /** Preferred zone, or 255 for any zone. */
         public int zone;
 
-        /** Takes over what a session has sent. */
+        /** Fills this object from a decoded message. */
         public void read(final long fromSession, final InvokeDecoder message) {
             sessionId = fromSession;
             clientId = message.clientId();
@@ -57,10 +57,10 @@ public final class ClientRequests {
     }
 
     /**
-     * A client registers, or comes back.
+     * Registers or reconnects a client.
      *
-     * @param principalHash hash of the encoded principal of the session, 0 where there is none.
-     * @param clientId 0: it has none yet.
+     * @param principalHash hash of the session's encoded principal, or 0 if it has none.
+     * @param clientId the ID to resume, or 0 for a new client.
      */
     public record ClientHello(
             long sessionId,
@@ -100,7 +100,7 @@ public final class ClientRequests {
         }
     }
 
-    /** The client has no more to ask. */
+    /** Unregisters a client. */
     public record ClientGoodbye(long sessionId, long clientId) implements IngressMessage {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {
@@ -112,7 +112,7 @@ public final class ClientRequests {
         }
     }
 
-    /** The clients of these sessions have lost their rights: each ends as by its goodbye. */
+    /** Removes the clients of these sessions, whose access was revoked, as if they had left. */
     public record Expel(List<Long> sessionIds) implements IngressMessage {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {
@@ -132,7 +132,7 @@ public final class ClientRequests {
         public void apply(final long timestampNs, final LogEntries log) {
             log.begin(16, timestampNs).add(sessionId).add(correlationId).add(tenant).add(name);
             if (log.core.epochs.isClosed()) {
-                // The id would be worth nothing: it is asked for again.
+                // The ID would soon be invalid. The client will retry.
                 log.core.state.countIgnored();
             } else {
                 log.core.operators.resolveFunction(sessionId, correlationId, tenant, name);
@@ -140,7 +140,7 @@ public final class ClientRequests {
         }
     }
 
-    /** The client does not want the request any more. */
+    /** Cancels a client's request. */
     public record Cancel(long sessionId, long clientId, int requestSlot, long sequence)
             implements IngressMessage {
         @Override
@@ -153,7 +153,7 @@ public final class ClientRequests {
         }
     }
 
-    /** The client does not use a placement: the request is placed anew. */
+    /** Gives back a placement that the client will not use. */
     public record Release(long sessionId, long clientId, int requestSlot, long sequence, long token)
             implements IngressMessage {
         @Override
@@ -167,7 +167,7 @@ public final class ClientRequests {
         }
     }
 
-    /** The client has a new session, and asks how its open requests stand. */
+    /** Asks for the state of a client's open requests after it has reconnected. */
     public record ClientResync(long sessionId, long clientId, List<ClientResyncRequest> requests)
             implements IngressMessage {
         @Override
@@ -188,7 +188,7 @@ public final class ClientRequests {
     /** One open request of a {@link ClientResync}. */
     public record ClientResyncRequest(int requestSlot, long sequence) {}
 
-    /** So many calls wait in the client for one of its bookings. */
+    /** Reports how many calls are waiting inside the client for one of its bookings. */
     public record HeldCalls(long sessionId, long clientId, int calls) implements IngressMessage {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {

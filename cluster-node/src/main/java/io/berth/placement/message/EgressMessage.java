@@ -7,15 +7,14 @@ import io.berth.schemas.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A message of the state machine to one client, worker or operator. The state machine fills the
- * object of a kind again for each message: whoever is handed one reads it during the call.
- * Durations in nanoseconds.
+ * A message from the state machine to a client, worker or operator. Message objects are reused, so
+ * the receiver must read one during the call.
  */
 public abstract class EgressMessage {
-    /** Kinds of outputs have digests apart from those of entries. */
+    /** Offset that keeps output kinds distinct from log entry kinds in the digest. */
     static final long FIRST_KIND = 1000;
 
-    /** The cluster session that it is for. */
+    /** The destination cluster session. */
     public long sessionId;
 
     /** The feature level in force. Fields of later levels are neither digested nor sent. */
@@ -24,9 +23,7 @@ public abstract class EgressMessage {
     final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final int kind;
 
-    /**
-     * @param kind what the digest knows the message by.
-     */
+    /** Creates a message that {@code kind} identifies in the digest. */
     EgressMessage(final int kind) {
         this.kind = kind;
     }
@@ -43,14 +40,12 @@ public abstract class EgressMessage {
         digest(digest);
     }
 
-    /** Adds all fields but the session; in this order from the first release on. */
+    /** Digests all fields except the session. The order must never change between releases. */
     abstract void digest(StateDigest digest);
 
     /**
-     * Writes the message at the start of the buffer. Term, egress number and certificate are left
-     * to the leader, who alone has them.
-     *
-     * @return its length with the header.
+     * Encodes the message at offset 0 and returns its length, including the header. The leader
+     * fills in the term, egress number and certificate later.
      */
     public final int encode(final MutableDirectBuffer buffer) {
         return MessageHeaderEncoder.ENCODED_LENGTH + write(buffer);
@@ -60,6 +55,6 @@ public abstract class EgressMessage {
         return value ? BooleanType.TRUE : BooleanType.FALSE;
     }
 
-    /** Writes header and fields. @return length of the fields. */
+    /** Writes the header and fields, and returns the length without the header. */
     abstract int write(MutableDirectBuffer buffer);
 }

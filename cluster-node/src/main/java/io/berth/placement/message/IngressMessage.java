@@ -2,14 +2,11 @@ package io.berth.placement.message;
 
 import io.berth.placement.LogEntries;
 
-/**
- * A message of a client, worker or operator to the state machine. Whoever hands it over may fill
- * the same object again afterwards. Durations in nanoseconds.
- */
+/** A message to the state machine from a client, worker or operator. The object may be reused. */
 public interface IngressMessage {
     /**
-     * Opens an entry of the log, adds all fields to the digest, in the order of the first release,
-     * and does what is asked for. For the state machine alone.
+     * Begins a log entry, digests all fields and executes the request. Only the state machine may
+     * call this. The digest order must never change between releases.
      */
     void apply(long timestampNs, LogEntries log);
 }

@@ -9,7 +9,7 @@ public final class LoadReport {
     /** The most functions in one report. */
     public static final int MAX_FUNCTIONS = 24;
 
-    /** What the worker may use; 0 if the pulse reports no load. */
+    /** Millicores that the worker may use, or 0 if the pulse has no load report. */
     public long cores;
 
     public long availableCpu;
@@ -19,7 +19,7 @@ public final class LoadReport {
     public int speed;
     public boolean isFaulty;
 
-    /** How many entries of the following arrays are measurements. */
+    /** Number of valid entries in the following arrays. */
     public int functions;
 
     public final long[] functionIds = new long[MAX_FUNCTIONS];
@@ -27,7 +27,7 @@ public final class LoadReport {
     public final long[] cpuNs = new long[MAX_FUNCTIONS];
     public final long[] runNs = new long[MAX_FUNCTIONS];
 
-    /** Makes this the report of a pulse that has none. */
+    /** Marks the report as absent. */
     public void clear() {
         cores = 0;
         functions = 0;

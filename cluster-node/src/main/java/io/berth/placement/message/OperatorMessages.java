@@ -12,20 +12,20 @@ import io.berth.schemas.protocol.StatusReplyEncoder;
 import io.berth.wire.RecordFields;
 import org.agrona.MutableDirectBuffer;
 
-/** What the state machine answers operators. Each answer is an object of its own. */
+/** Responses from the state machine to operators. These objects are not reused. */
 public final class OperatorMessages {
     private OperatorMessages() {}
 
-    /** An answer to an operator. */
+    /** A response to an operator. */
     public abstract static class OperatorMessage extends EgressMessage {
-        /** Of the request. */
+        /** The correlation ID of the request. */
         public long correlationId;
 
         OperatorMessage(final int kind) {
             super(kind);
         }
 
-        /** What is sent before it; null: nothing. */
+        /** Returns the message to send before this response, or null. */
         public Preface preface() {
             return null;
         }
@@ -39,7 +39,7 @@ public final class OperatorMessages {
         }
     }
 
-    /** What has come of a command. */
+    /** The result of a command. */
     public static final class AdminResult extends OperatorMessage {
         public long id;
         public int version;
@@ -85,13 +85,13 @@ public final class OperatorMessages {
     public static final class PolicyReply extends OperatorMessage {
         public RejectReason reason;
 
-        /** Null where the reason is not NONE. */
+        /** The policy, or null if the request was rejected. */
         public PolicySettings policy;
 
         /** Bit z: zone z is evacuated. */
         public long evacuatedZones;
 
-        /** Null below feature level 2. */
+        /** The lease and payload settings, or null below feature level 2. */
         public Preface.OfPolicy preface;
 
         public PolicyReply() {
@@ -123,7 +123,7 @@ public final class OperatorMessages {
         }
     }
 
-    /** Counts of the state. */
+    /** The cluster's status counters. */
     public record Status(
             boolean initialised,
             long clusterTimeNs,
@@ -162,11 +162,11 @@ public final class OperatorMessages {
         }
     }
 
-    /** Answers with the counts of the state. */
+    /** The response to a status query. */
     public static final class StatusReply extends OperatorMessage {
         public Status status;
 
-        /** Null below feature level 2. */
+        /** The booking counters, or null below feature level 2. */
         public Preface.OfStatus preface;
 
         public StatusReply() {
@@ -193,21 +193,17 @@ public final class OperatorMessages {
     }
 
     /**
-     * The cell epoch and what speaks against it. Durations in nanoseconds.
+     * The cluster epoch, and evidence of state regression since the last raise.
      *
-     * @param cellEpoch in force; 0 before the cell has settings.
-     * @param heldFor the state was restored and waits for an epoch of at least this; 0: it does
-     *     not.
-     * @param raising whether a raise is under way.
-     * @param settlingNs until workers are let in; 0: they are.
-     * @param newestToken the last token issued.
-     * @param highestEpochShown by a refused Hello since the last raise; 0: none was.
-     * @param highestTokenShown by a refused Hello since the last raise; 0: none was.
-     * @param workerProofs Hellos of workers since the last raise that showed numbers never issued.
-     * @param clientProofs Hellos of clients since the last raise that showed numbers never issued.
-     * @param raises so far.
-     * @param givenUpInvocations open invocations that raises have ended so far.
-     * @param givenUpSandboxes sandboxes that raises have given up so far.
+     * @param cellEpoch the current epoch, or 0 before initialisation.
+     * @param heldFor the minimum epoch that a restored state is waiting for, or 0.
+     * @param settlingNs time until workers may register, or 0 if they may now.
+     * @param highestEpochShown highest epoch in a rejected Hello, or 0.
+     * @param highestTokenShown highest token in a rejected Hello, or 0.
+     * @param workerProofs number of worker Hellos with a never-issued epoch or token.
+     * @param clientProofs number of client Hellos with a never-issued epoch or token.
+     * @param givenUpInvocations open invocations abandoned by all raises so far.
+     * @param givenUpSandboxes sandboxes abandoned by all raises so far.
      */
     public record CellEpochStatus(
             int cellEpoch,
@@ -238,7 +234,7 @@ public final class OperatorMessages {
         }
     }
 
-    /** The cell epoch, and why it was not raised where that was asked for. */
+    /** Reports the cluster epoch and, if a raise was rejected, the reason. */
     public static final class CellEpochReply extends OperatorMessage {
         public RejectReason reason;
         public CellEpochStatus status;
@@ -262,7 +258,7 @@ public final class OperatorMessages {
         }
     }
 
-    /** Digests of log and state after so many entries. */
+    /** The rolling and structural digests after a given number of log entries. */
     public static final class DigestMarkReply extends OperatorMessage {
         public long entries;
         public long rollingDigest;

@@ -19,22 +19,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
 
-/** Lists for operators, a page a message, each page an object of its own. */
+/** Paginated lists for operators, one page per message. These objects are not reused. */
 public final class OperatorPages {
     private OperatorPages() {}
 
-    /**
-     * Part of a list, short enough for a message.
-     *
-     * @param <T> what is listed.
-     */
+    /** One page of a list of {@code T}, small enough for one message. */
     public abstract static class Page<T> extends OperatorMessage {
         /** NONE, or why there is nothing to list. */
         public RejectReason reason = RejectReason.NONE;
 
         public List<T> items = new ArrayList<>();
 
-        /** Where the next page begins. */
+        /** The cursor of the next page, or {@link Operators#NO_MORE}. */
         public long nextCursor = Operators.NO_MORE;
 
         Page(final int kind) {
@@ -77,10 +73,10 @@ public final class OperatorPages {
         }
     }
 
-    /** Functions; the digest has each of them as an output of its own. */
+    /** A page of functions, each of which is digested as a separate output. */
     public static final class FunctionPage extends Page<FunctionDescription> {
 
-        /** Null below feature level 2. */
+        /** The functions' booking details, or null below feature level 2. */
         public Preface.OfFunctions preface;
 
         private SandboxKind processShownAs = SandboxKind.PROCESS;
@@ -89,7 +85,7 @@ public final class OperatorPages {
             super(22);
         }
 
-        /** Its reader knows no processes: they are shown as handlers. */
+        /** Shows PROCESS functions as HANDLER, for older clients that do not know that kind. */
         public void forReleasedPeer() {
             processShownAs = SandboxKind.HANDLER;
         }
@@ -185,7 +181,7 @@ public final class OperatorPages {
         }
     }
 
-    /** Workers; the digest has each of them as an output of its own. Its reason is always NONE. */
+    /** A page of workers, each digested as a separate output. The reason is always NONE. */
     public static final class WorkerPage extends Page<WorkerDescription> {
         public WorkerPage() {
             super(25);
@@ -243,7 +239,7 @@ public final class OperatorPages {
         }
     }
 
-    /** The CPUs of a worker, in millicores. Cores are 0 if it reports no load. */
+    /** A worker's CPU figures in millicores. {@code cores} is 0 if it reports no load. */
     public record WorkerCpu(
             int cores, int available, int idle, int demand, int speed, boolean isFaulty) {
         void digest(final StateDigest digest) {
@@ -295,7 +291,7 @@ public final class OperatorPages {
         }
     }
 
-    /** Tenants. */
+    /** A page of tenants. */
     public static final class TenantPage extends Page<TenantDescription> {
         public TenantPage() {
             super(30);
@@ -344,13 +340,13 @@ public final class OperatorPages {
     }
 
     /**
-     * One open invocation. Durations in nanoseconds.
+     * Describes an open invocation.
      *
-     * @param clientId 0 where no answer is owed any more.
-     * @param placedNs since its placement; 0 where it is not placed.
-     * @param position how many wait before it in the queue of its function.
-     * @param cause what it waits for; NONE where it does not wait.
-     * @param worker its name; empty where it is not placed.
+     * @param clientId 0 if the invocation is detached from its client.
+     * @param placedNs time since placement, or 0 if not placed.
+     * @param position number of invocations ahead in the function's queue.
+     * @param cause why the invocation is waiting, or NONE.
+     * @param worker the worker's name, or empty if not placed.
      */
     public record InvocationDescription(
             long invocationId,
@@ -403,10 +399,10 @@ public final class OperatorPages {
         }
     }
 
-    /** Open invocations. */
+    /** A page of open invocations. */
     public static final class InvocationPage extends Page<InvocationDescription> {
 
-        /** Null below feature level 2. */
+        /** Details of the bookings on this page, or null below feature level 2. */
         public Preface.OfInvocations preface;
 
         public InvocationPage() {
@@ -460,10 +456,10 @@ public final class OperatorPages {
         }
     }
 
-    /** Calls that wait in one client, as it last told. */
+    /** The number of calls waiting inside one client, as last reported. */
     public record HeldCallsDescription(long clientId, int calls) {}
 
-    /** Clients that hold calls back. */
+    /** A page of clients that have calls waiting for bookings. */
     public static final class HeldCallsPage extends Page<HeldCallsDescription> {
         public HeldCallsPage() {
             super(38);

@@ -10,11 +10,11 @@ import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 
-/** What operators say to the state machine. */
+/** Messages from operators to the state machine. */
 public final class OperatorRequests {
     private OperatorRequests() {}
 
-    /** Gives the cell its first settings. */
+    /** Gives the cluster its initial settings. */
     public record InitialiseCell(long sessionId, long correlationId, CellSettings settings)
             implements IngressMessage {
         @Override
@@ -25,7 +25,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** Creates a function, or gives it other settings. */
+    /** Creates or updates a function. */
     public record CreateFunction(long sessionId, long correlationId, FunctionSettings settings)
             implements IngressMessage {
         @Override
@@ -52,7 +52,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** Sets how many calls a sandbox of a function takes at once (rule 52). */
+    /** Sets how many concurrent calls each sandbox of a function accepts (rule 52). */
     public record SetPerSandbox(
             long sessionId, long correlationId, String tenant, String name, int perSandbox)
             implements IngressMessage {
@@ -99,7 +99,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** Sets the limits of a tenant. A quota of 0 is none, and a negative one stays as it is. */
+    /** Sets a tenant's limits. A quota of 0 means unlimited; a negative one means unchanged. */
     public record SetTenant(
             long sessionId,
             long correlationId,
@@ -145,7 +145,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** Asks for the counts of the state. */
+    /** Asks for the cluster's status counters. */
     public record QueryStatus(long sessionId, long correlationId) implements IngressMessage {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {
@@ -176,7 +176,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** What may change while the cell runs; every node decides by it from this entry on. */
+    /** Replaces the placement policy, which every node applies from this log entry on. */
     public record SetPolicy(long sessionId, long correlationId, PolicySettings policy)
             implements IngressMessage {
         @Override
@@ -189,7 +189,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** Sets the longest payload that the cell admits, in bytes. */
+    /** Sets the maximum payload length that the cluster accepts, in bytes. */
     public record SetMaxPayload(long sessionId, long correlationId, long maxPayloadLength)
             implements IngressMessage {
         @Override
@@ -202,7 +202,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** Sets the lease of workers that take bookings (rule 51). */
+    /** Sets the lease duration of workers that support bookings (rule 51). */
     public record SetLease(long sessionId, long correlationId, long leaseNs)
             implements IngressMessage {
         @Override
@@ -224,11 +224,7 @@ public final class OperatorRequests {
         }
     }
 
-    /**
-     * Gives a worker nothing new.
-     *
-     * @param deadlineNs what still runs then is stopped; 0: it may finish.
-     */
+    /** Drains a worker. Calls still running after {@code deadlineNs} stop; 0 means no limit. */
     public record DrainWorker(long sessionId, long correlationId, String worker, long deadlineNs)
             implements IngressMessage {
         @Override
@@ -241,9 +237,7 @@ public final class OperatorRequests {
         }
     }
 
-    /**
-     * The slots of a worker whose machine is gone come free at once; refused while it is heard of.
-     */
+    /** Frees the slots of a worker whose machine is gone. Rejected while it is connected. */
     public record ForgetWorker(long sessionId, long correlationId, String worker)
             implements IngressMessage {
         @Override
@@ -268,9 +262,9 @@ public final class OperatorRequests {
     }
 
     /**
-     * Drains every worker of the zone, and those that register there until it is restored.
+     * Drains every current and future worker of the zone until the zone is restored.
      *
-     * @param deadlineNs what still runs then is stopped; 0: it may finish.
+     * @param deadlineNs time after which running calls are stopped, or 0 for no limit.
      */
     public record EvacuateZone(long sessionId, long correlationId, int zone, long deadlineNs)
             implements IngressMessage {
@@ -305,7 +299,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** Ends an open invocation as the Cancel of its client would. */
+    /** Cancels an open invocation as its client would. */
     public record CancelInvocation(long sessionId, long correlationId, long invocationId)
             implements IngressMessage {
         @Override
@@ -317,7 +311,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** Lists the clients that hold calls back, from a cursor on. */
+    /** Lists the clients that have calls waiting for bookings, starting at a cursor. */
     public record ListHeldCalls(long sessionId, long correlationId, long cursor)
             implements IngressMessage {
         @Override
@@ -338,11 +332,11 @@ public final class OperatorRequests {
     }
 
     /**
-     * Ends every id and token of the cell epoch in force.
+     * Raises the cluster epoch, which invalidates all current IDs and tokens.
      *
-     * @param cellEpoch 1 to 127; 0: the next that was surely never used.
-     * @param settleNs no worker is let in for so long; 0, or 1 ms to 24 h.
-     * @param ignoreShown whether it may be at or below what peers have shown.
+     * @param cellEpoch 1 to 127, or 0 for the next epoch that is certainly unused.
+     * @param settleNs time during which workers cannot register: 0, or 1 ms to 24 h.
+     * @param ignoreShown whether to allow an epoch at or below one that a peer has reported.
      */
     public record RaiseCellEpoch(
             long sessionId, long correlationId, long cellEpoch, long settleNs, boolean ignoreShown)
@@ -355,7 +349,7 @@ public final class OperatorRequests {
         }
     }
 
-    /** Asks for the cell epoch and what speaks against it. */
+    /** Asks for the cluster epoch and any evidence of state regression. */
     public record DescribeCellEpoch(long sessionId, long correlationId) implements IngressMessage {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {

@@ -12,23 +12,20 @@ import java.util.List;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * What feature level 2 adds to a released answer to an operator. It is a message of its own before
- * that answer, without a number, for those who read it.
+ * Fields that feature level 2 adds to an existing operator response. They are sent as a separate,
+ * unnumbered message before that response, to clients that understand them.
  */
 public interface Preface {
-    /** Who reads an older version of the schema gets none. */
+    /** Clients with an older schema version do not receive this message. */
     int SINCE_VERSION = 2;
 
-    /** Adds all fields. */
+    /** Adds all fields to the digest. */
     void digest(StateDigest digest);
 
-    /**
-     * Writes the message at the start of the buffer, but for its term. @return length of its
-     * fields.
-     */
+    /** Encodes the message, except its term, at offset 0. Returns the length without header. */
     int write(MutableDirectBuffer buffer, long correlationId);
 
-    /** Bookings of the cell, and the runs under them so far. */
+    /** The cluster's current bookings and its totals of booked runs. */
     record OfStatus(int held, int running, long laterRuns, long completed, long failed)
             implements Preface {
         @Override
@@ -78,10 +75,10 @@ public interface Preface {
         }
     }
 
-    /** One booking, as its worker last told of it; {@code lastRun} is 0 until it has. */
+    /** A booking as last reported by its worker. {@code lastRun} is 0 before the first report. */
     record Booking(long invocationId, long lastRun, boolean running, boolean ending) {}
 
-    /** Those invocations of a page that are bookings. */
+    /** The invocations on a page that are bookings. */
     record OfInvocations(List<Booking> bookings) implements Preface {
         @Override
         public void digest(final StateDigest digest) {
@@ -103,7 +100,7 @@ public interface Preface {
         }
     }
 
-    /** The lease in force, that of the settings, and the longest payload. */
+    /** The current lease duration, the configured minimum, and the maximum payload length. */
     record OfPolicy(long leaseNs, long shortestNs, int maxPayloadLength) implements Preface {
         @Override
         public void digest(final StateDigest digest) {

@@ -13,11 +13,13 @@ import io.berth.wire.RecordFields;
 import io.berth.wire.Route;
 import org.agrona.MutableDirectBuffer;
 
-/** What is said to the state machine about versions and aliases, and what it answers. */
+/** Requests and responses that concern versions and aliases. */
 public final class VersionMessages {
     private VersionMessages() {}
 
-    /** Who asks for a change, what they have last read, and the document that goes with it. */
+    /**
+     * A change's sender, the function revision it is based on, and its metadata document's hash.
+     */
     public record Guard(
             long sessionId, long correlationId, long functionId, long revision, String document) {
         StateDigest addTo(final StateDigest digest) {
@@ -29,7 +31,7 @@ public final class VersionMessages {
         }
     }
 
-    /** Changes an alias or, where that is empty, the version of the route. */
+    /** Changes an alias or, if {@code alias} is empty, the version that the route names. */
     public record ChangeFunction(
             FunctionAction action,
             Route route,
@@ -48,8 +50,7 @@ public final class VersionMessages {
     }
 
     /**
-     * Creates a function or gives it other settings, if it is as last read. All parts take effect,
-     * or none.
+     * Atomically creates or updates a function, if it has not changed since the sender read it.
      *
      * @param perSandbox 0 leaves the number of calls per sandbox unchanged.
      * @param bookings null leaves the booking mode unchanged.
@@ -61,7 +62,7 @@ public final class VersionMessages {
             BookingMode bookings,
             boolean publish)
             implements IngressMessage {
-        /** Creates the message as feature level 2 has it. */
+        /** Creates the message with only the fields of feature level 2. */
         public DeployFunction(final FunctionSettings settings, final Guard guard) {
             this(settings, guard, 0, null, false);
         }
@@ -91,7 +92,7 @@ public final class VersionMessages {
         }
     }
 
-    /** Asks where the calls of a name go. */
+    /** Asks which function or versions receive the calls to a name. */
     public record ResolveRoute(long sessionId, long correlationId, String tenant, String name)
             implements IngressMessage {
         @Override
@@ -102,7 +103,7 @@ public final class VersionMessages {
         }
     }
 
-    /** Where the calls of a name go. */
+    /** The function, or the two weighted versions, that receive the calls to a name. */
     public static final class FunctionRoute extends OperatorMessages.OperatorMessage {
         public long functionId;
         public long secondFunctionId;
@@ -139,7 +140,7 @@ public final class VersionMessages {
         }
     }
 
-    /** A function itself, its versions and its aliases. */
+    /** A page that lists a function, its versions and its aliases. */
     public static final class VersionPage extends OperatorPages.Page<Qualifier> {
         public long functionId;
         public long revision;

@@ -17,11 +17,11 @@ import io.berth.schemas.protocol.WorkerUnknownEncoder;
 import io.berth.schemas.protocol.WorkerWelcomeEncoder;
 import org.agrona.MutableDirectBuffer;
 
-/** What the state machine says to workers. */
+/** Messages from the state machine to workers. */
 public final class WorkerMessages {
     private WorkerMessages() {}
 
-    /** The worker is registered. */
+    /** Confirms a worker's registration. */
     public static final class WorkerWelcome extends EgressMessage {
         public long nonceHigh;
         public long nonceLow;
@@ -104,7 +104,7 @@ public final class WorkerMessages {
         }
     }
 
-    /** The message that was just acknowledged has earned a longer lease (rule 51). */
+    /** Grants a longer lease for the message that was just acknowledged (rule 51). */
     public static final class LongLease extends RegistrationMessage {
         public long pulseNumber;
         public long leaseNs;
@@ -147,7 +147,7 @@ public final class WorkerMessages {
         }
     }
 
-    /** Start a sandbox. */
+    /** Tells the worker to start a sandbox. */
     public static final class StartSandbox extends SandboxCommand {
         public long functionId;
         public int functionVersion;
@@ -191,7 +191,7 @@ public final class WorkerMessages {
         }
     }
 
-    /** Stop a sandbox that runs nothing. */
+    /** Tells the worker to stop a sandbox. */
     public static final class StopSandbox extends SandboxCommand {
         private final StopSandboxEncoder encoder = new StopSandboxEncoder();
 
@@ -210,7 +210,7 @@ public final class WorkerMessages {
         }
     }
 
-    /** Begin no run with this token. */
+    /** Tells the worker to start no further run with this token. */
     public static final class RevokeToken extends SandboxCommand {
         public int sandboxSlot;
         public long token;
@@ -239,7 +239,7 @@ public final class WorkerMessages {
         }
     }
 
-    /** End the run with this token. */
+    /** Tells the worker to cancel the run with this token. */
     public static final class CancelRun extends SandboxCommand {
         public int sandboxSlot;
         public long token;
@@ -268,12 +268,12 @@ public final class WorkerMessages {
         }
     }
 
-    /** End the booking once its turn is over. */
+    /** Tells the worker to end the booking once its minimum lifetime has passed. */
     public static final class RecallBooking extends SandboxCommand {
         public int sandboxSlot;
         public long token;
 
-        /** How long its turn lasts, from its first run. */
+        /** The booking's minimum lifetime, counted from its first run. */
         public long turnNs;
 
         private final RecallBookingEncoder encoder = new RecallBookingEncoder();
@@ -302,7 +302,7 @@ public final class WorkerMessages {
         }
     }
 
-    /** The recall of the booking is withdrawn. */
+    /** Withdraws the recall of a booking. */
     public static final class KeepBooking extends SandboxCommand {
         public int sandboxSlot;
         public long token;
@@ -331,7 +331,7 @@ public final class WorkerMessages {
         }
     }
 
-    /** Report what you hold. */
+    /** Asks the worker for a report of its sandboxes. */
     public static final class ReportRequest extends RegistrationMessage {
         private final ReportRequestEncoder encoder = new ReportRequestEncoder();
 
@@ -348,7 +348,7 @@ public final class WorkerMessages {
         }
     }
 
-    /** The worker has to register anew. */
+    /** Tells the worker to register again. */
     public static final class WorkerUnknown extends RegistrationMessage {
         public RejectReason reason;
         private final WorkerUnknownEncoder encoder = new WorkerUnknownEncoder();

@@ -11,11 +11,11 @@ import io.berth.schemas.protocol.WorkerPulseDecoder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What workers say to the state machine. */
+/** Messages from workers to the state machine. */
 public final class WorkerRequests {
     private WorkerRequests() {}
 
-    /** The worker is there, and has applied commands so far. */
+    /** A worker's heartbeat, which also confirms the commands applied so far. */
     public static final class WorkerPulse implements IngressMessage {
         public long sessionId;
         public long workerId;
@@ -25,12 +25,12 @@ public final class WorkerRequests {
         public long pulseNumber;
         private final LoadReport load = new LoadReport();
 
-        /** The load that it reports, if any. */
+        /** Returns the pulse's load report, which may be empty. */
         public LoadReport load() {
             return load;
         }
 
-        /** Takes over what a session has sent. */
+        /** Fills this object from a decoded message. */
         public void read(final long fromSession, final WorkerPulseDecoder message) {
             sessionId = fromSession;
             workerId = message.workerId();
@@ -62,23 +62,22 @@ public final class WorkerRequests {
         }
     }
 
-    /** What has become of sandboxes and runs. */
+    /** A batch of a worker's sandbox and run events. */
     public static final class WorkerEvents implements IngressMessage {
         public long sessionId;
         public long workerId;
         public long registrationEpoch;
         public long lastCommandApplied;
 
-        /** Number of the first event; those after it are numbered on. */
+        /** Number of the first event; the others follow consecutively. */
         public long firstEventNumber;
 
         public long pulseNumber;
         public List<WorkerEvent> events = new ArrayList<>();
 
-        /** The objects of the largest message so far, filled again for the next. */
+        /** Pool of event objects, reused for every message. */
         private final List<WorkerEvent> made = new ArrayList<>();
 
-        /** Adds an event. */
         public WorkerEvent add(
                 final long sandboxId,
                 final long token,
@@ -139,27 +138,26 @@ public final class WorkerRequests {
         }
     }
 
-    /** What ran under bookings. Also one without any says that the worker takes bookings. */
+    /** Reports runs under bookings. Even an empty report signals support for bookings. */
     public static final class BookingUse implements IngressMessage {
         public long sessionId;
         public long workerId;
         public long registrationEpoch;
 
-        /** Runs of this incarnation that began under a booking after its first. */
+        /** Total booked runs started by this incarnation, excluding each booking's first. */
         public long laterRuns;
 
-        /** Runs of this incarnation under bookings that ended COMPLETED. */
+        /** Total booked runs of this incarnation that ended as COMPLETED. */
         public long completed;
 
-        /** Those that ended otherwise. */
+        /** Total booked runs of this incarnation that ended in any other state. */
         public long failed;
 
         public List<BookingRuns> bookings = new ArrayList<>();
 
-        /** The objects of the largest message so far, filled again for the next. */
+        /** Pool of booking objects, reused for every message. */
         private final List<BookingRuns> made = new ArrayList<>();
 
-        /** Adds a booking. */
         public BookingRuns add(
                 final long sandboxId,
                 final long token,
@@ -208,16 +206,16 @@ public final class WorkerRequests {
         public long sandboxId;
         public long token;
 
-        /** Run time of the runs that ended. */
+        /** Total duration of the runs counted in {@link #runs}. */
         public long busyNs;
 
-        /** Runs that ended since the message before. */
+        /** Number of runs that finished since the previous report. */
         public long runs;
 
-        /** Last run number that began. */
+        /** Number of the last run that started. */
         public long lastRun;
 
-        /** Whether runs took at least half of its last second. */
+        /** Whether the booking was busy for at least half of the last second. */
         public boolean running;
 
         private void addTo(final StateDigest digest) {
@@ -226,7 +224,7 @@ public final class WorkerRequests {
         }
     }
 
-    /** A worker registers, or comes back. */
+    /** Registers or reconnects a worker. */
     public record WorkerHello(
             long sessionId,
             long nonceHigh,
@@ -257,7 +255,7 @@ public final class WorkerRequests {
         }
     }
 
-    /** The worker misses commands. */
+    /** Asks for unconfirmed commands to be resent, because the worker has missed some. */
     public record WorkerResync(
             long sessionId,
             long workerId,
@@ -281,12 +279,7 @@ public final class WorkerRequests {
         }
     }
 
-    /**
-     * What the worker holds, or a part of that.
-     *
-     * @param chunk number of the part, from 0.
-     * @param last whether no part comes after it.
-     */
+    /** One chunk of a worker's report of its sandboxes. Chunks are numbered from 0. */
     public record WorkerReport(
             long sessionId,
             long workerId,
@@ -334,7 +327,7 @@ public final class WorkerRequests {
         }
     }
 
-    /** The worker ends. */
+    /** Announces that the worker is exiting. */
     public record WorkerGoodbye(long sessionId, long workerId, long registrationEpoch)
             implements IngressMessage {
         @Override
@@ -349,9 +342,9 @@ public final class WorkerRequests {
     }
 
     /**
-     * Why a sandbox did not start on the worker of this session.
+     * Explains why a sandbox failed to start on this session's worker.
      *
-     * @param isFinal whether it can't mend itself, as code that is not there.
+     * @param isFinal whether the failure is permanent, such as missing code.
      */
     public record StartProblem(
             long sessionId, long functionId, int functionVersion, boolean isFinal, String text)
