@@ -29,12 +29,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Notes what becomes of calls, for people. It is kept beside the state: no decision, digest or
- * snapshot has any of it, and a node that starts from a snapshot knows what happened since. Its
- * size is fixed, and a call allocates nothing. On the thread of the state machine.
+ * Records the history of recent calls for operators. The journal is outside the replicated state,
+ * so it affects no decision, digest or snapshot, and is empty after a snapshot load. It has a fixed
+ * size, allocates nothing per call, and runs on the state machine's thread.
  */
 public final class CallJournal {
-    /** Notes of each sort; a power of two. */
+    /** Capacity of each array and ring of notes; a power of two. */
     static final int NOTES = 4_096;
 
     /** How many recent calls of a function are reported, not counting rejected ones. */
@@ -47,19 +47,19 @@ public final class CallJournal {
     private final FunctionTallies tallies;
     private final CallTotals totals = new CallTotals();
 
-    /** By index. Where two meet in one place, the older is left with what the state says of it. */
+    /** Notes of open calls, by index. On a collision, the older call loses its history. */
     private final CallNote[] open = new CallNote[NOTES];
 
     private final SandboxNote[] sandboxes = new SandboxNote[NOTES];
     private final WaitLedger ledger;
 
-    /** Beside {@link #open}: taken when a call begins to wait, and when it becomes a booking. */
+    /** Parallel to {@link #open}: taken when a call is queued, and when it becomes a booking. */
     private final Reading[] callReadings = new Reading[NOTES];
 
-    /** Beside {@link #sandboxes}: taken when a start is commanded. */
+    /** Parallel to {@link #sandboxes}: taken when a start command is issued. */
     private final Reading[] startReadings = new Reading[NOTES];
 
-    /** Warm and completed: so many that they would push out the calls that people ask about. */
+    /** Completed warm calls, kept apart so that they do not displace more interesting notes. */
     private final NoteRing plain = new NoteRing(NOTES);
 
     private final NoteRing notable = new NoteRing(NOTES);
@@ -82,44 +82,42 @@ public final class CallJournal {
         core.observer = new Recorder();
     }
 
-    /** Every node takes notes; only one that leads counts. */
+    /** Sets whether this node leads. Every node takes notes, but only the leader counts totals. */
     public void leads(final boolean isLeader) {
         leads = isLeader;
     }
 
-    /** The state is that of a snapshot: a worker may have been lost just before it. */
+    /** Handles a snapshot load by assuming that a worker may just have been lost. */
     public void snapshotLoaded() {
         workerLostNs = state.nowNs();
     }
 
-    /** For so long at least, no worker has died or left. */
+    /** Returns a lower bound on the time since a worker last died or left. */
     public long sinceWorkerLostNs() {
         return workerLostNs < 0 ? Long.MAX_VALUE : state.nowNs() - workerLostNs;
     }
 
-    /** Cluster time. */
+    /** Returns the cluster time. */
     public long nowNs() {
         return state.nowNs();
     }
 
-    /** A copy of the counts, which any thread may have. */
+    /** Returns a copy of the counters, which any thread may read. */
     public CellOverview overview() {
         return new OverviewMaker(core).make(totals, tallies, ledger);
     }
 
-    /** Workers and functions, by their names. */
+    /** Returns a view that lists workers and functions. */
     public CellDirectory directory() {
         return directory;
     }
 
-    /** Also of one that the cell does not know. */
+    /** Returns a view of the tenant, even if the cluster does not know that tenant. */
     public TenantView tenant(final String name) {
         return new TenantView(core, tallies, ledger, name);
     }
 
-    /**
-     * @return its note if there is one; notes hold until the next entry.
-     */
+    /** Returns the invocation's note, if any. Notes are valid until the next log entry. */
     public List<CallNote> ofInvocation(final long invocationId) {
         final int invocation = table.find(invocationId, state.cellEpoch());
         if (invocation != RecordTable.NONE) {
@@ -128,9 +126,7 @@ public final class CallJournal {
         return find(note -> note.invocationId == invocationId, 1);
     }
 
-    /**
-     * @return the note of the request if there is one.
-     */
+    /** Returns the request's note, if any. */
     public List<CallNote> ofRequest(
             final long clientId, final int requestSlot, final long sequence) {
         return find(
@@ -141,10 +137,7 @@ public final class CallJournal {
                 1);
     }
 
-    /**
-     * @return its last calls, then its last refusals, the newest first; null: there is no such
-     *     function.
-     */
+    /** Returns recent calls, then rejections, newest first, or null if the function is unknown. */
     public List<CallNote> ofFunction(final String tenant, final String name) {
         final int function = core.functionService.find(tenant, name);
         if (function == RecordTable.NONE) {
@@ -179,9 +172,7 @@ public final class CallJournal {
         return new ArrayList<>(found.subList(0, Math.min(most, found.size())));
     }
 
-    /**
-     * @return whether its invocation is open.
-     */
+    /** Updates the note from the state. Returns false if its invocation is no longer open. */
     private boolean refresh(final CallNote note) {
         final int invocation = table.find(note.invocationId, state.cellEpoch());
         if (invocation == RecordTable.NONE) {
@@ -195,7 +186,7 @@ public final class CallJournal {
         return true;
     }
 
-    /** Made from the state where there is none. */
+    /** Returns the invocation's note, creating it from the state if necessary. */
     private CallNote noteOf(final int invocation) {
         final CallNote note = open[invocation & NOTES - 1];
         final long id = state.invocationId(invocation);
@@ -333,9 +324,7 @@ public final class CallJournal {
         }
     }
 
-    /**
-     * @param unused takes the place of the note of the invocation, which is over.
-     */
+    /** Replaces a finished invocation's note with an unused note object. */
     private void replace(final int invocation, final CallNote unused) {
         unused.invocationId = 0;
         open[invocation & NOTES - 1] = unused;
@@ -394,7 +383,7 @@ public final class CallJournal {
         @Override
         public void waits(final int invocation) {
             final CallNote note = noteOf(invocation);
-            // It may be back from a worker.
+            // Reset the placement, because a worker may have returned the call.
             note.placedNs = NEVER;
             note.kind = PlacementKind.NONE;
             note.isBooking = false;
@@ -473,14 +462,16 @@ public final class CallJournal {
             }
         }
 
-        /** A wait for CPU often ends in starts, which then seem to be the cause at the deadline. */
+        /** Returns whether to report a long CPU wait instead of the starts that followed it. */
         private static boolean outweighs(final RejectReason longest, final RejectReason last) {
             return longest == RejectReason.NO_CPU
                     && (last == RejectReason.SANDBOX_EXPECTED
                             || last == RejectReason.NO_START_SLOT);
         }
 
-        /** Below feature level 3, a rejection does not tell start slots from memory. */
+        /**
+         * Detects a missing start slot, which rejections below feature level 3 call NO_CAPACITY.
+         */
         private boolean lackedOnlyStartSlot(final CallNote note, final RejectReason cause) {
             if (note.reason != RejectReason.NO_CAPACITY && cause != RejectReason.NO_CAPACITY) {
                 return false;
@@ -489,7 +480,7 @@ public final class CallJournal {
             return function != RecordTable.NONE && core.waitReason.fitsBehindStarts(function);
         }
 
-        /** Of a request that did not become an invocation. */
+        /** Returns a note for a request that was rejected before becoming an invocation. */
         private CallNote noteAtTheDoor(final int client, final int slot) {
             final int function =
                     state.findFunction(state.requestSlots.get(slot, RequestSlotTable.FUNCTION_ID));
@@ -542,8 +533,7 @@ public final class CallJournal {
             }
             note.state = end;
             note.endedNs = state.nowNs();
-            // The runs of a booking are counted as its worker tells them, which a lost one does
-            // not.
+            // Booked runs are counted from worker reports, but a lost worker sends none.
             if (leads && (!note.isBooking || end == InvocationState.LOST)) {
                 totals.ends[end.ordinal()]++;
             }

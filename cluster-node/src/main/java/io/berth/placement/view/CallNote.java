@@ -7,10 +7,7 @@ import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.StopCause;
 
-/**
- * What is remembered of one call, or booking; the schema's ExplainedCall says what each value
- * means. Reused. Times are cluster time.
- */
+/** A reusable record of one call or booking, in cluster time. See ExplainedCall in the schema. */
 public final class CallNote {
     static final long NEVER = -1;
 
@@ -73,12 +70,12 @@ public final class CallNote {
         sandbox.clear(0);
     }
 
-    /** Empty where the function did not exist. */
+    /** Returns the tenant's name, or an empty string if the function did not exist. */
     public String tenant() {
         return tenant;
     }
 
-    /** Writes all that follows the correlation id. */
+    /** Encodes all fields that follow the correlation ID. */
     public void write(final ExplainedCallEncoder message, final long nowNs) {
         message.invocationId(invocationId)
                 .clientId(clientId)

@@ -4,14 +4,14 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 
-/** What became of all calls while this node led: the sum over the nodes counts each call once. */
+/** Call totals counted while this node was leader, so the sum over nodes counts each call once. */
 final class CallTotals {
     /** A histogram with the buckets of {@link CellOverview.Latency}. */
     static final class Durations {
         private final long[] counts = new long[CellOverview.Latency.BUCKETS];
         private long sumUs;
 
-        /** So many that took so long together; each counts as their mean. */
+        /** Adds {@code count} durations, all in the bucket of their mean. */
         void add(final long count, final long sumNs) {
             counts[bucketOf(sumNs / count)] += count;
             sumUs += sumNs / 1_000;
@@ -30,7 +30,7 @@ final class CallTotals {
         }
     }
 
-    // By the ordinals of their enums.
+    // Indexed by enum ordinal.
     final long[] placements = new long[PlacementKind.values().length];
     final long[] ends = new long[InvocationState.values().length];
     final long[] refusals = new long[RejectReason.values().length];

@@ -12,17 +12,13 @@ import io.berth.schemas.protocol.WorkerState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Copies out of the state what a node needs to ask its workers. Between two entries. */
+/** Copies worker and function data out of the state for the node. Use only between log entries. */
 public final class CellDirectory {
     private final LogEntries entries;
     private final PlacementState state;
     private final Leases leases;
 
-    /**
-     * A worker that the log knows.
-     *
-     * @param endpoint {@code host:port}.
-     */
+    /** A registered worker. The endpoint has the form {@code host:port}. */
     public record Worker(long id, String name, String endpoint, WorkerState state) {}
 
     CellDirectory(final PlacementCore core, final LogEntries entries) {
@@ -31,7 +27,7 @@ public final class CellDirectory {
         leases = core.leases;
     }
 
-    /** Also those that are dead, until they are forgotten. */
+    /** Returns all workers, including dead ones that have not been removed yet. */
     public List<Worker> workers() {
         final WorkerTable table = state.workers;
         final List<Worker> workers = new ArrayList<>();
@@ -48,7 +44,7 @@ public final class CellDirectory {
         return workers;
     }
 
-    /** A page of the stored files that the state names; the first is at 0. */
+    /** Returns one page of the stored files that the state references. The first page is at 0. */
     public CodeRoots codeRoots(final int from) {
         return CodeRoots.page(state, from, CodeRoots.ROWS);
     }
@@ -63,7 +59,7 @@ public final class CellDirectory {
         return entries.count();
     }
 
-    /** Returns how long a run can go on unheard: a worker's lease and the longest timeout. */
+    /** Returns how long a run can outlast contact with its worker: lease plus longest timeout. */
     public long longestRunNs() {
         long longestNs = 0;
         for (int function = 0; function < state.functions.highWater(); function++) {
@@ -84,12 +80,12 @@ public final class CellDirectory {
                 : state.tenants.get(tenant, TenantTable.CODE_QUOTA_MB);
     }
 
-    /** Raised by a restore. */
+    /** Returns the cluster epoch, which a restore raises. */
     public int cellEpoch() {
         return state.cellEpoch();
     }
 
-    /** Of the worker that has registered last. */
+    /** Returns the registration epoch of the most recently registered worker. */
     public long registrationEpoch() {
         return state.cell.get(CellTable.REGISTRATION_EPOCH);
     }

@@ -5,19 +5,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A cell at one moment, for metrics and {@code berth top}. Its size does not depend on that of the
- * cell. What is counted is what happened while this node led, since its start.
+ * A bounded-size view of the cluster, for metrics and {@code berth top}. Counters cover the time in
+ * which this node has been leader since it started.
  *
- * @param placements by kind; {@code booked} are the runs of bookings after their first.
- * @param ends by how calls ended.
- * @param refusals by reason.
- * @param waits from the arrival of a call to its placement.
- * @param runs of functions.
- * @param starts of sandboxes.
- * @param functions those in use, at most 256.
- * @param tenants those of these functions.
- * @param workers at most 256; those with a fault come first.
- * @param load of all active workers.
+ * @param placements counts by kind; {@code booked} counts booked runs after the first.
+ * @param ends counts by final state.
+ * @param refusals counts by rejection reason.
+ * @param waits times from a call's arrival to its placement.
+ * @param runs run durations.
+ * @param starts sandbox start durations.
+ * @param functions up to 256 functions in use.
+ * @param tenants the tenants of those functions.
+ * @param workers up to 256 workers, unhealthy ones first.
  */
 public record CellOverview(
         long clusterTimeNs,
@@ -66,7 +65,7 @@ public record CellOverview(
 
         public static final int BUCKETS = BOUNDS_US.length + 1;
 
-        /** {@link Long#MAX_VALUE} for the last. */
+        /** Returns the bucket's upper bound, or {@link Long#MAX_VALUE} for the last bucket. */
         public static long boundNs(final int bucket) {
             return bucket < BOUNDS_US.length ? BOUNDS_US[bucket] * 1_000 : Long.MAX_VALUE;
         }
@@ -75,10 +74,10 @@ public record CellOverview(
     /**
      * A function in use.
      *
-     * @param reserved its own limit, -1: it has none.
-     * @param perSandbox calls that a sandbox takes at once.
-     * @param failedStarts in a row.
-     * @param runNs of all its {@code runs} together.
+     * @param reserved the reserved concurrency, or -1 for none.
+     * @param perSandbox concurrent calls per sandbox.
+     * @param failedStarts consecutive failed starts.
+     * @param runNs total duration of all {@code runs}.
      */
     public record FunctionUse(
             String tenant,
@@ -99,11 +98,7 @@ public record CellOverview(
     /** A tenant and its concurrency limit. */
     public record TenantUse(String name, int inFlight, int limit, int queued) {}
 
-    /**
-     * A worker and its sandboxes.
-     *
-     * @param suspect avoided, as starts failed there.
-     */
+    /** A worker and its sandboxes. A suspect worker is avoided because starts failed there. */
     public record WorkerUse(
             String name,
             WorkerState state,
@@ -131,7 +126,7 @@ public record CellOverview(
             int faulty,
             int queuedForCpu,
             int queuedForStartSlot) {
-        /** Nothing is known. */
+        /** The value when no load figures are available. */
         public static final FleetLoad UNKNOWN = new FleetLoad(0, 0, 0, 0, 0, 0, 0, 0);
     }
 }

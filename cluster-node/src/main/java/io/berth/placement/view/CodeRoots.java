@@ -9,20 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The stored files that some of the functions name: their code, the code to roll back to, and the
- * documents of front ends. Copied between two entries.
- *
- * @param next where the next page begins; 0: this is the last.
+ * One page of the stored files that functions reference: code, rollback code and front ends'
+ * metadata documents. {@code next} is where the next page begins, or 0 on the last page.
  */
 public record CodeRoots(List<Root> roots, int next) {
-    /** So few that no call waits noticeably for them. */
+    /** Rows per page, few enough that copying a page delays no call noticeably. */
     static final int ROWS = 1_024;
 
-    /**
-     * One file.
-     *
-     * @param digest as its owner has given it, so it may be none.
-     */
+    /** One referenced file. The digest is unvalidated and may be empty. */
     public record Root(String tenant, String digest) {}
 
     static CodeRoots page(final PlacementState state, final int from, final int mostRows) {

@@ -7,16 +7,16 @@ import io.berth.schemas.protocol.WorkerState;
 import io.berth.wire.CpuLoad;
 
 /**
- * The load of one worker as people see it. Amounts are in millicores.
+ * One worker's CPU load for display, in millicores.
  *
- * @param cores 0 if the worker reports no load, or is out of reach.
- * @param available the part of its cores that other programs leave.
- * @param demand what its calls and starts need.
- * @param slow whether its cores are clearly slower than those of the average worker.
- * @param faulty whether it reports a fault of its host.
+ * @param cores 0 if the worker reports no load or is unreachable.
+ * @param available the part of the cores that other programs do not use.
+ * @param demand the CPU that the worker's calls and starts need.
+ * @param slow whether the cores are clearly slower than the average worker's.
+ * @param faulty whether the worker reports a fault on its host.
  */
 public record CpuFigures(int cores, int available, int demand, boolean slow, boolean faulty) {
-    /** Nothing is known. */
+    /** The value when no load figures are available. */
     public static final CpuFigures UNKNOWN = new CpuFigures(0, 0, 0, false, false);
 
     static CpuFigures of(final PlacementCore core, final int worker) {

@@ -3,9 +3,9 @@ package io.berth.placement.view;
 import java.util.Map;
 
 /**
- * How workers know some versions of a function.
+ * The IDs by which workers know a function's versions.
  *
- * @param name without a qualifier.
- * @param byVersion ids by the number of the published version; 0 is the function itself.
+ * @param name the function's name without a qualifier.
+ * @param byVersion IDs by version number; 0 is the unpublished function.
  */
 public record FunctionIds(String name, Map<Integer, Long> byVersion) {}

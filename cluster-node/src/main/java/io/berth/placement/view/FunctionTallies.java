@@ -8,17 +8,17 @@ import java.util.Arrays;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Counts and last refusals of the functions in use. There is room for {@value #MOST}: another takes
- * the place of one that is gone or was not called for ten minutes.
+ * Counters and recent rejections for up to {@value #MOST} functions. A new function replaces one
+ * that was deleted or has not been called for ten minutes.
  */
 final class FunctionTallies {
     static final int MOST = 256;
     static final int REFUSALS = 8;
     static final long IDLE_NS = 600_000_000_000L;
 
-    /** Of one function. */
+    /** The counters of one function. */
     static final class Tally {
-        /** Its own, so that a flood of refusals of another function leaves them. */
+        /** Kept per function, so that another function's rejections cannot displace them. */
         final NoteRing refusals = new NoteRing(REFUSALS);
 
         final long[] runBuckets = new long[CellOverview.Latency.BUCKETS];
@@ -43,14 +43,12 @@ final class FunctionTallies {
         Arrays.setAll(all, i -> new Tally());
     }
 
-    /**
-     * @return null: it has none.
-     */
+    /** Returns the function's tally, or null if it has none. */
     Tally find(final long functionId) {
         return byId.get(functionId);
     }
 
-    /** The function is in use. @return null: there is no room for it. */
+    /** Marks the function as in use and returns its tally, or null if no tally is free. */
     Tally called(final long functionId) {
         final Tally known = find(functionId);
         final Tally tally = known == null ? claim(functionId) : known;
@@ -60,7 +58,7 @@ final class FunctionTallies {
         return tally;
     }
 
-    /** Tries one place a call, so that no call pays for a search. */
+    /** Tries to claim a tally, examining just one per call so that no call pays for a search. */
     private Tally claim(final long functionId) {
         final Tally tally = all[hand];
         hand = (hand + 1) % MOST;
@@ -77,9 +75,7 @@ final class FunctionTallies {
         return tally;
     }
 
-    /**
-     * @return index of its function, -1: there is none.
-     */
+    /** Returns the index of the tally's function, or -1 if it is unused or deleted. */
     int indexOf(final Tally tally) {
         final int function =
                 tally.functionId == 0 ? RecordTable.NONE : state.findFunction(tally.functionId);

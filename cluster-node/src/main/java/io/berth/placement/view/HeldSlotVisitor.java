@@ -2,12 +2,10 @@ package io.berth.placement.view;
 
 import io.berth.schemas.protocol.SandboxState;
 
-/** Is shown the slots that are held. */
+/** Visits the held slots. */
 @FunctionalInterface
 public interface HeldSlotVisitor {
-    /**
-     * @param invocationId the holder; 0 where its end was told and only the slot is still counted.
-     */
+    /** Visits a slot. {@code invocationId} is 0 if its call was already reported LOST. */
     void onHeldSlot(
             long workerId,
             long incarnation,

@@ -2,12 +2,14 @@ package io.berth.placement.view;
 
 import io.berth.schemas.protocol.InvocationState;
 
-/** Is shown the open invocations. */
+/** Visits the open invocations. */
 @FunctionalInterface
 public interface InvocationVisitor {
     /**
-     * @param clientId 0 where no answer is owed any more; then requestSlot is -1 and sequence 0.
-     * @param deadlineClusterNs cluster time until which it must have begun.
+     * Visits an invocation.
+     *
+     * @param clientId 0 if detached; requestSlot is then -1 and sequence is 0.
+     * @param deadlineClusterNs cluster time by which the call must have started.
      */
     void onInvocation(
             long invocationId,

@@ -1,6 +1,6 @@
 package io.berth.placement.view;
 
-/** Is shown the demand on each worker and the functions that wait for CPU; for inspection. */
+/** Visits each worker's CPU demand and the functions that wait for CPU, for inspection. */
 public interface LoadVisitor {
     /** The three parts of the demand are in millicores, as is the available CPU (rule 55). */
     void onWorker(

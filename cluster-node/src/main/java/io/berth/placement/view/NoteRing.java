@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The last so many notes. They are exchanged, never copied or made. */
+/** A ring of the most recent notes. Note objects are swapped in, never copied or allocated. */
 final class NoteRing {
     private final CallNote[] notes;
     private int next;
@@ -15,9 +15,7 @@ final class NoteRing {
         Arrays.setAll(notes, i -> new CallNote());
     }
 
-    /**
-     * @return the oldest, whose place the note takes.
-     */
+    /** Stores the note in place of the oldest one, which it returns for reuse. */
     CallNote exchange(final CallNote note) {
         final CallNote oldest = notes[next];
         notes[next] = note;
@@ -25,7 +23,7 @@ final class NoteRing {
         return oldest;
     }
 
-    /** Adds at most so many to the list, the newest first. */
+    /** Appends up to {@code most} matching notes to the list, newest first. */
     void find(final Predicate<CallNote> isWanted, final int most, final List<CallNote> found) {
         final int limit = found.size() + most;
         for (int back = 1; back <= notes.length && found.size() < limit; back++) {

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 final class OverviewMaker {
     private static final int MAX_WORKERS = 256;
 
-    /** Told from 0 on, so that the first refusal shows as a rise. */
+    /** Reasons reported even at zero, so that the first rejection shows as an increase. */
     private static final List<RejectReason> REFUSALS =
             List.of(
                     RejectReason.UNKNOWN_FUNCTION,

@@ -10,7 +10,7 @@ import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartCause;
 
-/** Why a sandbox was started, and what spoke for its worker then. Reused. */
+/** A reusable record of why a sandbox was started and why its worker was chosen. */
 public final class SandboxNote {
     long sandboxId;
     public StartCause cause;
@@ -24,7 +24,7 @@ public final class SandboxNote {
     public boolean isByLoad;
     public boolean avoidedSuspects;
 
-    /** Nothing is known of this sandbox. */
+    /** Resets the note for the sandbox with this ID. */
     void clear(final long id) {
         sandboxId = id;
         cause = StartCause.NONE;
@@ -34,7 +34,7 @@ public final class SandboxNote {
         isHighLoad = isByLoad = avoidedSuspects = false;
     }
 
-    /** The start of the sandbox has just been commanded: its worker as it was before. */
+    /** Records a start that was just issued, with the worker's figures from before the start. */
     void take(final PlacementCore core, final int sandbox, final StartCause newCause) {
         final PlacementState state = core.state;
         final int function = state.sandboxes.get(sandbox, SandboxTable.FUNCTION);

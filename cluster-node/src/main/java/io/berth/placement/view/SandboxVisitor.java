@@ -2,13 +2,14 @@ package io.berth.placement.view;
 
 import io.berth.schemas.protocol.SandboxState;
 
-/** Is shown the sandboxes, those that wait for their end too. */
+/** Visits the sandboxes, including stopping and lost ones. */
 @FunctionalInterface
 public interface SandboxVisitor {
     /**
-     * @param pooled whether an invocation may be given to it at once: it has a free slot, its
-     *     worker is ACTIVE.
-     * @param retiring whether it is shared and takes nothing new.
+     * Visits a sandbox.
+     *
+     * @param pooled whether it has a free slot on an ACTIVE worker.
+     * @param retiring whether it is shared and accepts no new calls.
      */
     void onSandbox(
             long sandboxId,

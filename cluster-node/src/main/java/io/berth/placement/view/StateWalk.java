@@ -17,7 +17,7 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
 
-/** Shows the tables to visitors. */
+/** Walks the tables on behalf of visitors. */
 public final class StateWalk {
     private StateWalk() {}
 

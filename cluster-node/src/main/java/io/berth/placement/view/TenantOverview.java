@@ -8,13 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One tenant at one moment, for the page of a front end. Of other tenants it has only their part in
- * the total load of each worker.
+ * A view of one tenant for the web console. Other tenants appear only in workers' total load.
  *
- * @param limit of its concurrency; -1: the cell does not know the tenant yet.
- * @param boundsNs of all buckets of {@link Counts#runBuckets} but the last.
- * @param functions at most 256 of {@code functionCount}; those in use come first.
- * @param workers at most 256 of {@code workerCount}; those with its sandboxes come first.
+ * @param limit the concurrency limit, or -1 if the cluster does not know the tenant yet.
+ * @param boundsNs upper bounds of all {@link Counts#runBuckets} except the last.
+ * @param functions up to 256 functions, those in use first.
+ * @param workers up to 256 workers, those with the tenant's sandboxes first.
  */
 public record TenantOverview(
         String name,
@@ -31,8 +30,8 @@ public record TenantOverview(
     /**
      * A function, summed over its versions.
      *
-     * @param reserved its own limit, -1: it has none.
-     * @param failedStarts in a row.
+     * @param reserved the reserved concurrency, or -1 for none.
+     * @param failedStarts consecutive failed starts.
      */
     public record Function(
             String name,
@@ -53,20 +52,16 @@ public record TenantOverview(
             List<Qualifier> aliases,
             Counts counts) {}
 
-    /**
-     * What this node has counted while it led.
-     *
-     * @param waitNs of all calls together, from their arrival to their placement.
-     */
+    /** Totals counted while this node was leader. {@code waitNs} sums the waits for placement. */
     public record Counts(
             long runs, long runNs, long[] runBuckets, long waitNs, long cold, long refused) {}
 
     /**
-     * A worker and what the tenant has there.
+     * A worker and the tenant's sandboxes on it.
      *
-     * @param usedMb by the tenant.
-     * @param sandboxes how many there are, by state.
-     * @param functions sandboxes by name, of at most 16 functions and versions.
+     * @param usedMb memory used by the tenant.
+     * @param sandboxes sandbox counts by state.
+     * @param functions sandbox counts by name, for up to 16 functions and versions.
      * @param cpu the load of all tenants together.
      */
     public record Worker(

@@ -31,7 +31,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.agrona.collections.IntArrayList;
 
-/** Copies what is one tenant's out of the state. Holds until the next entry. */
+/** Copies one tenant's data out of the state. Valid until the next log entry. */
 public final class TenantView {
     private static final int MAX_ROWS = 256;
     private static final int MAX_NAMES = 16;
@@ -58,9 +58,7 @@ public final class TenantView {
         tenant = core.functionService.findTenant(name);
     }
 
-    /**
-     * @param function a name for all its versions, or {@code NAME:QUALIFIER} for those it leads to.
-     */
+    /** Returns the IDs of all versions of NAME, or of those that NAME:QUALIFIER points to. */
     public Optional<FunctionIds> idsOf(final String function) {
         final int named = core.functionService.find(name, function);
         if (named != NONE) {
@@ -94,7 +92,7 @@ public final class TenantView {
         return Optional.of(new FunctionIds(functions.get(base, FunctionTable.NAME), ids));
     }
 
-    /** Takes time in proportion to the functions and sandboxes of the cell. */
+    /** Returns the overview, in time proportional to the cluster's functions and sandboxes. */
     public TenantOverview overview() {
         final IntArrayList own =
                 rows(

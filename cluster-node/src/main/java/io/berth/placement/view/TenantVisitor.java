@@ -1,21 +1,15 @@
 package io.berth.placement.view;
 
-/** Is shown tenants, for inspection. */
+/** Visits the tenants, for inspection. */
 @FunctionalInterface
 public interface TenantVisitor {
     /**
-     * Called for a tenant.
+     * Visits a tenant.
      *
-     * @param index of the tenant in the cell.
-     * @param weight its share against other tenants.
-     * @param servedMb memory given to it so far while someone waited for capacity: what deficit
-     *     round robin counts.
-     * @param backlogged whether a function of it waits for capacity.
-     * @param round of deficit round robin in which the cell is.
-     * @param deficitMb what the tenant may still take in it, 0 or less: nothing. What it has left
-     *     when the round passes beyond its quantum it loses: its turn has passed.
-     * @param queued invocations that wait.
-     * @param inFlight slots held.
+     * @param servedMb total memory charged to the tenant while capacity was contended.
+     * @param backlogged whether any of its functions waits for capacity.
+     * @param round the cluster's current round of deficit round robin.
+     * @param deficitMb the tenant's remaining credit in this round; negative if overdrawn.
      */
     void onTenant(
             int index,

@@ -2,7 +2,7 @@ package io.berth.placement.view;
 
 import io.berth.schemas.protocol.WorkerState;
 
-/** Is shown the workers, dead ones with counted slots too. */
+/** Visits the workers, including dead ones whose slots are still counted. */
 @FunctionalInterface
 public interface WorkerVisitor {
     void onWorker(
