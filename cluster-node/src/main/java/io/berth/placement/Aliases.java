@@ -12,8 +12,8 @@ import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 
 /**
- * Names that lead to one version of a function, or by weights to two. Clients choose the version of
- * each call, as the log sees no booked one.
+ * Manages aliases, which point to one version of a function or split calls between two. Clients
+ * choose the version for each call, because booked calls bypass the Raft log.
  */
 public final class Aliases {
     private final PlacementCore core;
@@ -28,7 +28,7 @@ public final class Aliases {
         aliases = state.aliases;
     }
 
-    /** The function whose name stands before the last colon, or -1. */
+    /** Returns the base function named before the last colon, or -1. */
     private int baseOf(final String tenant, final String qualified) {
         final int colon = qualified == null ? -1 : qualified.lastIndexOf(':');
         final int base =
@@ -36,7 +36,7 @@ public final class Aliases {
         return base == NONE || state.functions.isVersion(base) ? NONE : base;
     }
 
-    /** The alias that is called NAME:ALIAS, or -1. */
+    /** Returns the alias with the qualified name NAME:ALIAS, or -1. */
     int find(final String tenant, final String qualified) {
         final int base = baseOf(tenant, qualified);
         return base == NONE
@@ -44,7 +44,7 @@ public final class Aliases {
                 : index.findAlias(base, qualified.substring(qualified.lastIndexOf(':') + 1));
     }
 
-    /** A function that has the very name goes first, with a colon or without. */
+    /** Resolves a function name, optionally qualified by a version or alias, to its route. */
     public FunctionRoute resolve(final String tenant, final String name) {
         final FunctionRoute answer = new FunctionRoute();
         final int alias = find(tenant, name);
@@ -77,7 +77,10 @@ public final class Aliases {
                 aliases.get(alias, AliasTable.SECOND_WEIGHT));
     }
 
-    /** To the version that last had all its calls; not valid where that has them now. */
+    /**
+     * Returns the rollback route: the last version that received all calls. The route is invalid if
+     * that version receives all calls now.
+     */
     private Route former(final int alias) {
         final Route former = Route.to(aliases.get(alias, AliasTable.FORMER_VERSION));
         return former.equals(route(alias)) ? Route.to(NONE) : former;
@@ -124,7 +127,7 @@ public final class Aliases {
         }
         final Route before = route(alias);
         if (!route.equals(before)) {
-            // The way back from a shift in steps leads to where it began.
+            // Rolling back a gradual traffic shift returns to the version before the shift.
             if (before.secondVersion() == 0) {
                 final boolean beginsShared = before.version() == NONE && route.secondVersion() != 0;
                 aliases.set(
@@ -170,7 +173,7 @@ public final class Aliases {
         return reason;
     }
 
-    /** Sandboxes that aliases keep started of this version. */
+    /** Returns the provisioned concurrency that aliases contribute to this version. */
     int provisioned(final int base, final int number) {
         int sum = 0;
         for (int a = index.aliasesOf.first(base); a != NONE; a = index.aliasesOf.next(a)) {
@@ -179,7 +182,7 @@ public final class Aliases {
         return sum;
     }
 
-    /** Whether it is a version that an alias names. */
+    /** Returns whether an alias points to this version. */
     boolean leadTo(final int function) {
         final int base = state.functions.baseOf(function);
         for (int a = index.aliasesOf.first(base); a != NONE; a = index.aliasesOf.next(a)) {

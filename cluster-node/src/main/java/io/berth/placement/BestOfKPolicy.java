@@ -3,14 +3,13 @@ package io.berth.placement;
 import io.berth.placement.state.SplitMix64;
 
 /**
- * Balances the zones of a function, then takes the best of k: of the zones where a worker fits that
- * with the fewest sandboxes of the function (of equals, the one met first from a random place on);
- * in it k workers that fit, each the first from a random place on; of those the one with the fewest
- * of the function (in steps of four, so that small differences leave room for packing), then the
- * fullest while the fleet is below the high load and the emptiest above, then the lowest index.
+ * Spreads a function across zones, then picks the best of k randomly sampled workers.
  *
- * <p>Where a zone is asked for, the k are of that zone; if nobody fits in it, it is let go. A
- * worker is found wherever one fits; nothing is drawn where none does.
+ * <p>The zone is the requested one if a worker fits there, otherwise the zone with the fewest
+ * sandboxes of the function. Among the samples, the policy prefers the fewest sandboxes of the
+ * function (in steps of four, to allow packing), then the fullest worker (the emptiest under high
+ * fleet load), then the lowest index. It finds a worker whenever one fits, and draws no random
+ * number if none does.
  */
 final class BestOfKPolicy implements ColdPlacementPolicy {
     private static final int SAME_FUNCTION_STEP_BITS = 2;
@@ -18,7 +17,7 @@ final class BestOfKPolicy implements ColdPlacementPolicy {
     private int choices = 1;
     private int highLoadPermille = 1000;
 
-    /** Takes k, and the load of the fleet from which on the emptiest is the best. */
+    /** Sets the sample size k and the fleet load from which the emptiest worker is preferred. */
     void set(final int k, final int newHighLoadPermille) {
         choices = k;
         highLoadPermille = newHighLoadPermille;

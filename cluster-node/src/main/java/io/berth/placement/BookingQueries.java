@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What operators are shown of bookings (rules 46 and 50). Below feature level 2 each preface is
- * null.
+ * Responds to operator queries about bookings (rules 46 and 50). Below feature level 2, every
+ * method that returns a preface returns null.
  */
 public final class BookingQueries {
-    /** A client repeats each second what it holds back; its last word may be lost. */
+    /** Expiry of a client's held-call count. Clients send it each second; the last may be lost. */
     private static final long HELD_SHOWN_NS = 3_000_000_000L;
 
     private final PlacementCore core;

@@ -18,21 +18,20 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.wire.SplitMix;
 
 /**
- * Placements that last (rules 44, 46, 48): which ones do, what their workers tell of them, and
- * their end. A booking is the invocation that it was granted to, PLACED until the last word of its
- * worker.
+ * Tracks bookings (rules 44, 46, 48): grants, usage reports from workers, and completion. A booking
+ * is stored as the invocation it was granted to, and stays PLACED until its worker's final report.
  */
 public final class Bookings {
-    /** The most that a booking lasts. */
+    /** Maximum duration of a booking. */
     private static final long DURATION_NS = 30_000_000_000L;
 
-    /** Each lasts up to so much less, so that those granted together do not end together. */
+    /** Maximum jitter subtracted from the duration, so that bookings do not expire together. */
     private static final long SPREAD_NS = DURATION_NS / 5;
 
     /** Last run number of a booking whose worker was lost. */
     static final long NOT_KNOWN = -1;
 
-    /** Functions with a longer time limit get none by default: a recall may take so long. */
+    /** Functions with a longer timeout are not booked by default: a recall could take as long. */
     private static final long MAX_TIMEOUT_NS = 60_000_000_000L;
 
     private final PlacementCore core;
@@ -51,7 +50,7 @@ public final class Bookings {
         this.workers = state.workers;
     }
 
-    /** The most that the booking with this token lasts. */
+    /** Returns the maximum duration of the booking with this token, after jitter. */
     static long durationNs(final long token) {
         return DURATION_NS - (SplitMix.mix(token) >>> 1) % SPREAD_NS;
     }
@@ -75,11 +74,7 @@ public final class Bookings {
                 : mode == BookingMode.ON;
     }
 
-    /**
-     * Marks a placement on the sandbox whose Invoke says mayBook, if it may be a booking.
-     *
-     * @return whether it is one.
-     */
+    /** Makes a placement a booking if the function and worker allow it; returns true if so. */
     boolean book(final int invocation, final int sandbox) {
         final int function = invocations.get(invocation, InvocationTable.FUNCTION);
         final boolean isBooking =
@@ -102,7 +97,7 @@ public final class Bookings {
         return isBooking;
     }
 
-    /** The placement is over: it ends, or waits again. */
+    /** Clears the booking state of an invocation that finishes or returns to the queue. */
     void over(final int invocation) {
         if (isBooking(invocation)) {
             core.recalls.forget(invocation);
@@ -114,17 +109,17 @@ public final class Bookings {
         }
     }
 
-    // ---- what workers tell
+    // ---- worker reports
 
-    /** The worker takes bookings in this registration, if the cell grants any. */
+    /** Records that the worker supports bookings, if the feature level enables them. */
     public void areTaken(final int worker) {
         if (state.level.isAtLeast(2) && workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 0) {
             workers.set(worker, WorkerTable.TAKES_BOOKINGS, 1);
-            core.scheduler.capacityFreed(); // for shared sandboxes
+            core.scheduler.capacityFreed(); // shared sandboxes can now start here
         }
     }
 
-    /** A worker tells sums, so that no run goes uncounted with a message or a sandbox. */
+    /** Counts booked runs. Workers send running totals, so a lost message loses no count. */
     public void count(final int worker, final BookingUse use) {
         if (!state.level.isAtLeast(2)) {
             return;
@@ -149,7 +144,7 @@ public final class Bookings {
         return sum - before;
     }
 
-    /** Learns from what has run, also where the booking has ended since. */
+    /** Updates run statistics from a usage report, even if the booking has already ended. */
     public void used(final int worker, final BookingRuns use) {
         final int sandbox = state.findSandbox(worker, use.sandboxId);
         if (sandbox == NONE) {
@@ -171,7 +166,7 @@ public final class Bookings {
                     sandbox,
                     SandboxTable.USES,
                     GreedyDual.more(sandboxes.get(sandbox, SandboxTable.USES), use.runs));
-            // Runs that take less or more time change how soon a sandbox is expected free.
+            // A new average run time changes when a sandbox is expected to become free.
             core.scheduler.mark(function);
             if (booking != NONE && isBooking(booking)) {
                 core.rebalancer.bookingRan(booking, worker);
@@ -179,7 +174,7 @@ public final class Bookings {
         }
     }
 
-    /** Beyond the provisioned sandboxes each run is a spill-over; the grant counted the first. */
+    /** Records the last started run and counts spill-overs. The grant counted the first run. */
     private void begunUpTo(final int booking, final long lastRun) {
         final int before = invocations.get(booking, InvocationTable.LAST_RUN);
         if (lastRun > before && lastRun <= Integer.MAX_VALUE) {
@@ -193,7 +188,7 @@ public final class Bookings {
         }
     }
 
-    /** From here on its worker ends the booking: it needs no deadline, unless it is to end. */
+    /** Marks the booking as confirmed by its worker and cancels its expiry, unless it is ending. */
     private void heardOf(final int invocation) {
         if (invocations.get(invocation, InvocationTable.BOOKING) == InvocationTable.UNHEARD) {
             invocations.set(invocation, InvocationTable.BOOKING, InvocationTable.HEARD);
@@ -203,7 +198,7 @@ public final class Bookings {
         }
     }
 
-    /** The booking is not to end any more. */
+    /** Restores the normal deadline of a booking whose recall was withdrawn. */
     void goesOn(final int invocation) {
         if (invocations.get(invocation, InvocationTable.BOOKING) == InvocationTable.HEARD) {
             state.deadlines.cancel(DeadlineQueue.INVOCATION, invocation);
@@ -216,16 +211,14 @@ public final class Bookings {
         }
     }
 
-    /**
-     * @return whether the worker was told to end the booking.
-     */
+    /** Returns whether the worker was told to end the booking. */
     boolean isToEnd(final int invocation) {
         return isBooking(invocation)
                 && (!open.isOpen(invocation)
                         || invocations.get(invocation, InvocationTable.RECALL) != 0);
     }
 
-    /** The recalled booking ends with the run that goes on. @return whether it is a booking. */
+    /** Notes that a recalled booking is still running a call. Returns false for a non-booking. */
     boolean runs(final int slot) {
         final int invocation = state.slots.holder(slot);
         if (invocation == NONE || !isBooking(invocation)) {
@@ -237,10 +230,10 @@ public final class Bookings {
     }
 
     /**
-     * The last word of the worker. It may be of a run that was told LOST.
+     * Handles a worker's final report on a booking, which may already have been reported LOST.
      *
-     * @param lastRun number of the last run that began.
-     * @return whether it is of a booking.
+     * @param lastRun number of the last run that started.
+     * @return false if the slot holds an ordinary invocation.
      */
     boolean ended(final int slot, final long lastRun, final boolean isTimedOut) {
         final int invocation = state.slots.holder(slot);

@@ -9,25 +9,16 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
 
 /**
- * The functions that wait for capacity on workers: memory, sandboxes, start slots. Tenants share it
- * by {@link DeficitRoundRobin}.
+ * Queues the functions that wait for worker capacity (memory, sandboxes, start slots). Tenants
+ * share the capacity by {@link DeficitRoundRobin}.
  *
- * <p>Each time capacity comes free or a sandbox becomes idle, a scan tries everyone who waits, in
- * this order:
+ * <p>Whenever capacity is freed or a sandbox becomes idle, a scan tries first the functions with
+ * prepaid starts, then those of tenants with deficit left in this round, then those of tenants in
+ * the next round. A tenant that cannot use the free capacity is skipped until more is freed.
  *
- * <ol>
- *   <li>functions with paid starts, for which idle sandboxes are being stopped;
- *   <li>functions of tenants that have deficit left in this round;
- *   <li>where none of these can use what is free, functions of tenants in the next round.
- * </ol>
- *
- * A tenant none of whose functions can use what is free is skipped until more comes free.
- *
- * <p>A tenant with deficit left may need more than can be freed at once. It then gathers capacity:
- * until it has enough, tenants without deficit take nothing, and idle sandboxes stay for it. It
- * holds capacity in this way for {@code standingQueueNs}, then lets go for as long, so that one
- * that waits for runs without end does not hold up all others. These periods are the same for all
- * tenants.
+ * <p>A tenant that needs more than can be freed in one step <em>gathers</em> capacity: tenants
+ * without deficit take nothing until it has enough. To avoid blocking them forever, gathering
+ * alternates with pauses, each lasting {@code standingQueueNs} and common to all tenants.
  */
 final class CapacityQueue {
     private static final int NO_STAMP = -1;
@@ -58,28 +49,21 @@ final class CapacityQueue {
         this.cell = state.cell;
     }
 
-    // ---- what others ask
+    // ---- queries
 
-    /**
-     * @return whether someone waits for capacity, so that what is taken is counted.
-     */
+    /** Returns whether any function waits for capacity. Only then are tenants charged. */
     boolean isContended() {
         return cell.get(CellTable.CAPACITY_WAITERS) > 0;
     }
 
-    /**
-     * @return whether the tenant may take what is free without waiting for another round.
-     */
+    /** Returns whether the tenant may take free capacity without waiting for another round. */
     boolean mayTake(final int tenant) {
         return !isContended()
                 || core.roundRobin.hasDeficit(tenant)
                 || (cell.get(CellTable.HOLDERS) == 0 && !hasWork());
     }
 
-    /**
-     * @return whether capacity is being gathered, so that tenants without deficit left take
-     *     nothing.
-     */
+    /** Returns whether a tenant is gathering capacity, which blocks tenants without deficit. */
     boolean isHeld() {
         return cell.get(CellTable.HOLDERS) > 0;
     }
@@ -88,10 +72,7 @@ final class CapacityQueue {
         return functions.get(function, FunctionTable.WAITS) == FunctionTable.CAPACITY;
     }
 
-    /**
-     * @return the function of the tenant that is about to be tried, as the tenant has deficit left;
-     *     -1: none.
-     */
+    /** Returns the tenant's next function to try in this round, or -1 if there is none. */
     int nextOf(final int tenant) {
         return hasNext() && core.roundRobin.hasDeficit(tenant)
                 ? state.capacityWaiters.first(tenant)
@@ -100,7 +81,7 @@ final class CapacityQueue {
 
     // ---- entering, leaving
 
-    /** The function waits for capacity and is to be tried when its tenant comes next. */
+    /** Queues the function, to be tried on its tenant's next turn. */
     void enter(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         functions.set(function, FunctionTable.WAITS, FunctionTable.CAPACITY);
@@ -113,7 +94,7 @@ final class CapacityQueue {
         join(tenant);
     }
 
-    /** The function was tried in vain, and is again when capacity comes free. */
+    /** Queues a function whose attempt just failed, to be retried when capacity is freed. */
     void enterTried(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         refresh(tenant);
@@ -134,7 +115,6 @@ final class CapacityQueue {
         }
     }
 
-    /** The function is taken out. */
     void leave(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         functions.set(function, FunctionTable.WAITS, FunctionTable.NOTHING);
@@ -148,7 +128,7 @@ final class CapacityQueue {
         }
     }
 
-    /** What waits for the function has changed, and with it its place. */
+    /** Repositions the function after a change to its waiting invocations. */
     void replace(final int function) {
         state.capacityWaiters.remove(function);
         state.capacityWaiters.restore(function);
@@ -173,7 +153,7 @@ final class CapacityQueue {
                 : tenants.get(tenant, TenantTable.NEXT_ROUND);
     }
 
-    /** The tenant's deficit, or who is first of those that wait, has changed. */
+    /** Repositions the tenant after its deficit or its first waiting function has changed. */
     void placeChanged(final int tenant) {
         if (!core.roundRobin.hasDeficit(tenant)) {
             unhold(tenant);
@@ -208,7 +188,7 @@ final class CapacityQueue {
 
     // ---- events
 
-    /** Capacity has come free, or an idle sandbox could make way. */
+    /** Requests a scan because capacity was freed or an idle sandbox became evictable. */
     void capacityAppeared() {
         if (cell.get(CellTable.SCAN) != NO_SCAN) {
             cell.set(CellTable.SCAN, SCAN_ANEW);
@@ -236,17 +216,15 @@ final class CapacityQueue {
     }
 
     /**
-     * Marks what is tried now. It is another after each retry, also of the same capacity: by it
-     * alone a function is among those that were tried or not, after a load too.
+     * Returns the stamp of the tenant's current attempt, which changes with every retry. The stamp
+     * alone determines whether a function counts as tried, also after a snapshot is loaded.
      */
     private long tryStamp(final int tenant) {
         return cell.get(CellTable.CAPACITY_STAMP) << RETRY_BITS
                 | tenants.get(tenant, TenantTable.RETRIES) >> 1;
     }
 
-    /**
-     * @return whether the function waits and was tried since capacity last came free.
-     */
+    /** Returns whether the function is waiting and was tried since capacity was last freed. */
     boolean isTried(final int function) {
         return isWaiting(function)
                 && functions.get(function, FunctionTable.WAIT_STAMP)
@@ -270,9 +248,8 @@ final class CapacityQueue {
     }
 
     /**
-     * The entry has tried as many as it may. A scan that is not through goes on from where it is,
-     * and capacity that comes free meanwhile is for the next one: if each began anew, those behind
-     * many for whom there is none would never be tried.
+     * Pauses the scan at the end of a log entry. The scan later resumes instead of restarting, so
+     * that functions at the back of the queue do not starve.
      */
     void entryOver() {
         if (hasNext()) {
@@ -291,10 +268,7 @@ final class CapacityQueue {
                         || tenants.get(tenant, TenantTable.QUEUE_KEY) <= cell.get(CellTable.ROUND));
     }
 
-    /**
-     * @return the function that is to be tried now, which is taken out; -1 where there is none yet,
-     *     in this step.
-     */
+    /** Removes and returns the next function to try, or returns -1 if this step found none. */
     int next() {
         if (!hasNext()) {
             restart();
@@ -324,10 +298,7 @@ final class CapacityQueue {
 
     // ---- gathering
 
-    /**
-     * The tenant has deficit left, or has paid, and no worker has enough idle to make way yet:
-     * others wait until it has, for a while.
-     */
+    /** Blocks tenants without deficit for a while, until a worker has enough evictable capacity. */
     void gather(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         if (tenants.get(tenant, TenantTable.GATHERS_SINCE_NS) == 0) {
@@ -351,10 +322,8 @@ final class CapacityQueue {
     }
 
     /**
-     * All tenants gather in the same periods and let go in the same: else some that begin one after
-     * another would hold up all others for good.
-     *
-     * @return for how long capacity has been gathered and let go in turn.
+     * Returns the time since the gather-and-pause cycle started. All tenants share one cycle,
+     * because staggered cycles could block the other tenants forever.
      */
     private long sinceGatheredNs(final long periodNs) {
         final long nowNs = state.nowNs();
@@ -366,16 +335,12 @@ final class CapacityQueue {
         return nowNs - cell.get(CellTable.GATHER_BASE_NS);
     }
 
-    /**
-     * @return whether the tenant has gathered capacity and got none since.
-     */
+    /** Returns whether the tenant has started gathering capacity and has not yet received any. */
     boolean isGathering(final int tenant) {
         return tenants.get(tenant, TenantTable.GATHERS_SINCE_NS) != 0;
     }
 
-    /**
-     * The tenant has got capacity: what gathering is for is reached, and its periods begin anew.
-     */
+    /** Ends the tenant's gathering because it received capacity, and resets the cycle. */
     void gathered(final int tenant) {
         if (isGathering(tenant)) {
             tenants.set(tenant, TenantTable.GATHERS_SINCE_NS, 0);
@@ -383,7 +348,7 @@ final class CapacityQueue {
         }
     }
 
-    /** A function of the tenant has used what was paid for it: only deficit lets it gather on. */
+    /** Releases the tenant's hold on capacity after a prepaid start, unless it has deficit left. */
     void paidStartUsed(final int tenant) {
         if (!core.roundRobin.hasDeficit(tenant)) {
             unhold(tenant);

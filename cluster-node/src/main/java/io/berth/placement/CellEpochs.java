@@ -11,21 +11,20 @@ import io.berth.placement.state.PlacementState;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
- * The cell epoch (rule 2): what proves that the state went back, a restored state that issues
- * nothing until it is under an epoch of its own, and the raise to one. With the epoch all ids and
- * tokens change at once, so no number of a former life means anything any more; who holds records
- * from then, clients and workers, is let go a bounded number an entry (rule 34).
+ * Manages the cluster epoch (rule 2): records evidence of state regression, keeps a restored state
+ * from issuing IDs until the epoch is raised, and performs the raise. A raise invalidates all IDs
+ * and tokens, and drops a bounded number of old clients and workers per log entry (rule 34).
  */
 public final class CellEpochs {
-    /** Ids have seven bits for it. */
+    /** Highest epoch: IDs reserve seven bits for the epoch. */
     static final int MAX_EPOCH = 127;
 
-    /** A client that proves that the state went back asks again after this. */
+    /** Retry delay for a client whose Hello proves that the state has regressed. */
     static final long RETRY_PROOF_NS = 1_000_000_000L;
 
     private static final int EPOCH_SHIFT = 56;
 
-    /** Clients and workers let go in one entry. */
+    /** Number of client rows and worker rows that a raise processes per log entry. */
     private static final int RECORDS_A_STEP = 256;
 
     private final PlacementCore core;
@@ -38,12 +37,9 @@ public final class CellEpochs {
         cell = state.cell;
     }
 
-    // ---- what may be done
+    // ---- guards
 
-    /**
-     * @return whether nothing may be issued or believed: the state was restored and its epoch not
-     *     yet raised, or a raise is under way.
-     */
+    /** Returns whether the cluster is closed: restored but not yet raised, or in mid-raise. */
     public boolean isClosed() {
         return isHeld() || isRaising();
     }
@@ -56,15 +52,13 @@ public final class CellEpochs {
         return cell.get(CellTable.HELD_EPOCH) > state.cellEpoch();
     }
 
-    /**
-     * @return until workers are let in after a raise; 0: they are.
-     */
+    /** Returns the time until workers may register again after a raise, or 0 if they may now. */
     long settlingNs() {
         final long leftNs = cell.get(CellTable.SETTLED_AT_NS) - state.nowNs();
         return leftNs > 0 ? leftNs : 0;
     }
 
-    /** Answers a command of an operator that would change what is about to be given up. */
+    /** Rejects an operator command while the cluster is closed. Returns true if it did. */
     public boolean refuses(final long sessionId, final long correlationId) {
         if (isClosed()) {
             core.operators.answer(sessionId, correlationId, 0, 0, RejectReason.CELL_HELD);
@@ -73,11 +67,12 @@ public final class CellEpochs {
         return false;
     }
 
-    // ---- a state that went back
+    // ---- state regression
 
     /**
-     * A term begins. @param restoredEpoch what its leader was told: the state is a restored one,
-     * every epoch below this may have been used; 0: nothing.
+     * Handles the start of a leadership term.
+     *
+     * @param restoredEpoch after a restore, the lowest epoch that is certainly unused; otherwise 0.
      */
     void onTerm(final int restoredEpoch) {
         if (restoredEpoch <= MAX_EPOCH && restoredEpoch > cell.get(CellTable.HELD_EPOCH)) {
@@ -85,7 +80,7 @@ public final class CellEpochs {
         }
     }
 
-    /** A Hello showed numbers that this state never issued. */
+    /** Records that a Hello carried an epoch or token that this state never issued. */
     void proved(final long epochShown, final long tokenShown, final boolean isWorker) {
         if (tokenShown > cell.get(CellTable.HIGHEST_TOKEN_SHOWN)) {
             cell.set(CellTable.HIGHEST_TOKEN_SHOWN, tokenShown);
@@ -102,16 +97,14 @@ public final class CellEpochs {
         }
     }
 
-    /**
-     * @return Hellos since the last raise that showed numbers never issued.
-     */
+    /** Returns how many Hellos since the last raise carried a never-issued epoch or token. */
     long proofs() {
         return cell.get(CellTable.WORKER_PROOFS) + cell.get(CellTable.CLIENT_PROOFS);
     }
 
     // ---- the raise
 
-    /** An operator's word: everything of the epoch in force is given up. */
+    /** Handles an operator's command to raise the epoch, abandoning all work of the current one. */
     public void raise(
             final long sessionId,
             final long correlationId,
@@ -142,9 +135,7 @@ public final class CellEpochs {
                 : RejectReason.NONE;
     }
 
-    /**
-     * @return the least epoch that was surely never used.
-     */
+    /** Returns the lowest epoch that has certainly never been used. */
     private int next(final boolean ignoreShown) {
         final int current = state.cellEpoch();
         final int shown = ignoreShown ? 0 : cell.get(CellTable.HIGHEST_EPOCH_SHOWN);
@@ -165,7 +156,7 @@ public final class CellEpochs {
         cell.set(CellTable.RAISE_CURSOR, 0);
     }
 
-    /** Lets go of some clients and workers of the former epoch. */
+    /** Drops the next batch of clients and workers of the previous epoch. */
     void step() {
         if (!isRaising()) {
             return;

@@ -11,9 +11,9 @@ import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.PayloadLimits;
 
-/** The policy in force: set and shown. */
+/** Sets and reports the cluster's placement policy. */
 public final class CellPolicy {
-    /** Functions whose queues are looked at again in one step. */
+    /** Maximum number of function queues that one sweep step re-examines. */
     static final int MAX_FUNCTIONS = 256;
 
     private final PlacementCore core;
@@ -37,7 +37,7 @@ public final class CellPolicy {
         core.operators.answer(sessionId, correlationId, 0, 0, reason);
     }
 
-    /** What waits may be served under the new policy: all of it is looked at again. */
+    /** Switches to a new policy and re-examines all waiting invocations under it. */
     private void change(final PolicySettings policy) {
         core.scaleUp.beforePolicy(policy);
         core.provisioned.beforePolicy(policy);
@@ -48,7 +48,7 @@ public final class CellPolicy {
         sweep();
     }
 
-    /** Takes a policy in: from here on every decision is by it. */
+    /** Installs the policy for all subsequent decisions. */
     void apply(final PolicySettings policy) {
         state.policy = policy;
         core.starts.apply(policy);
@@ -56,7 +56,7 @@ public final class CellPolicy {
 
     // ---- queues, a bounded number in each step
 
-    /** Has the queue and the bookings of every function looked at. */
+    /** Starts a sweep that re-examines the queue and bookings of every function. */
     void sweep() {
         state.cell.set(CellTable.POLICY_CURSOR, 0);
     }

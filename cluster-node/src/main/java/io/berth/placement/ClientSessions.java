@@ -18,15 +18,15 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.InvokeFlags;
 
 /**
- * Client ids: made and resumed by Hello, outliving their session by the grace, gone when nothing of
- * them is open.
+ * Manages client IDs. A Hello creates or resumes an ID, which outlives its session by a grace
+ * period and is freed once the client has no open invocations.
  */
 public final class ClientSessions {
     private static final int STAYS = 0;
     private static final int GRACE_OVER = 1;
     private static final int SAID_GOODBYE = 2;
 
-    /** Request slots looked at in one step of a sweep. */
+    /** Number of request slots that one sweep step examines. */
     private static final int SWEEP_SLOTS = 64;
 
     private final PlacementCore core;
@@ -178,9 +178,7 @@ public final class ClientSessions {
         return secret(client, 2);
     }
 
-    /**
-     * The two halves differ in the word that is mixed into the id; both are under the logged key.
-     */
+    /** Derives one half of the client's secret from its ID, its nonce and the replicated key. */
     private long secret(final int client, final int half) {
         return SipHash24.hash(
                 state.settings.secretKeyLow(),
@@ -190,7 +188,7 @@ public final class ClientSessions {
                 clients.get(client, ClientTable.NONCE_LOW));
     }
 
-    /** Answers the Hello of a client or a worker. */
+    /** Rejects the Hello of a client or worker. */
     void reject(
             final long sessionId,
             final long nonceHigh,
@@ -212,10 +210,7 @@ public final class ClientSessions {
         core.output.send(unknown);
     }
 
-    /**
-     * @return the client if the message is of its current session, else -1, and what is to be said
-     *     is said.
-     */
+    /** Returns the client if this is its current session, else -1. Notifies an unknown client. */
     public int current(final long sessionId, final long clientId) {
         if (core.epochs.isClosed()) {
             state.countIgnored();
@@ -233,9 +228,9 @@ public final class ClientSessions {
         return client;
     }
 
-    // ---- the end of a session, of the grace, of the id
+    // ---- session loss, grace period and ID expiry
 
-    /** The session is gone, or carries another peer now. */
+    /** Starts the grace period after the client's session closed or was reused by another peer. */
     void sessionLost(final int client) {
         clients.set(client, ClientTable.SESSION_ID, NO_SESSION);
         state.deadlines.set(
@@ -259,7 +254,7 @@ public final class ClientSessions {
         }
     }
 
-    /** Its id is of a former cell epoch: it owes nothing and is owed nothing (rule 2). */
+    /** Drops a client whose ID belongs to a previous cluster epoch, without notice (rule 2). */
     void letGo(final int client) {
         if (clients.get(client, ClientTable.LEAVING) == SAID_GOODBYE) {
             return;
@@ -281,7 +276,7 @@ public final class ClientSessions {
         }
     }
 
-    /** Ends what is open of a leaving client, a bounded number of slots a step. */
+    /** Cancels or releases a leaving client's open invocations, a bounded number per step. */
     void sweepStep(final int client) {
         final RequestSlotTable slots = state.requestSlots;
         final int count = clients.get(client, ClientTable.SLOT_COUNT);
@@ -317,7 +312,7 @@ public final class ClientSessions {
         }
     }
 
-    /** Rule 17: no session, nothing open, grace over. */
+    /** Frees a client that has left and has no open invocations (rule 17). */
     void expireIfDone(final int client) {
         if (clients.get(client, ClientTable.LEAVING) == STAYS
                 || clients.get(client, ClientTable.SWEEPING) == 1

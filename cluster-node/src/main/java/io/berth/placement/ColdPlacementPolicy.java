@@ -8,77 +8,52 @@ import io.berth.placement.state.SplitMix64;
  * generator.
  */
 public interface ColdPlacementPolicy {
-    /** No worker fits. */
+    /** The result when no worker fits. */
     int NO_WORKER = -1;
 
-    /**
-     * @return position of the chosen worker among the candidates of the fleet, or {@link
-     *     #NO_WORKER}.
-     */
+    /** Returns the chosen worker's position among the candidates, or {@link #NO_WORKER}. */
     int choose(Fleet fleet, SplitMix64 random);
 
-    /** What a policy may look at: the workers that take placements, seen for one start. */
+    /** A policy's view of the workers that accept placements, for one sandbox start. */
     interface Fleet {
-        /** Every zone, where zones are given as bits: bit z for zone z, 0 to 63. */
+        /** The mask of all zones. Bit z of a zone mask stands for zone z, 0 to 63. */
         long ALL_ZONES = CapacityIndex.ALL_ZONES;
 
-        /**
-         * @return index of the function, which it keeps as long as it lives.
-         */
+        /** Returns the function's index, which is stable for the function's lifetime. */
         int function();
 
-        /**
-         * @return how many workers take placements; the positions are 0 to below this.
-         */
+        /** Returns the number of workers that accept placements. Their positions start at 0. */
         int candidates();
 
         /**
-         * @return whether the sandbox fits there now: memory, number of sandboxes, start slots,
-         *     labels; and the worker is not to be passed over, as it is where starts failed and
-         *     another fits.
+         * Returns whether the candidate has the memory, sandbox capacity, start slots and labels
+         * for the sandbox. A worker where starts have failed is skipped if another worker fits.
          */
         boolean fits(int candidate);
 
         long freeMb(int candidate);
 
-        /**
-         * @return sandboxes of this function there.
-         */
+        /** Returns the number of this function's sandboxes on the candidate. */
         int sameFunction(int candidate);
 
-        /**
-         * @return sandboxes of this function in the zone of that worker.
-         */
+        /** Returns the number of this function's sandboxes in the candidate's zone. */
         int sameFunctionInZone(int candidate);
 
-        /**
-         * @return memory held on all of them, in thousandths of their capacity.
-         */
+        /** Returns the memory in use on all candidates, in thousandths of their capacity. */
         int loadPermille();
 
-        /**
-         * @return whether the start is for an invocation that asks for a zone.
-         */
+        /** Returns whether the start is for an invocation that requests a zone. */
         boolean isZoneAsked();
 
-        /**
-         * @return whether that worker is in the zone asked for.
-         */
         boolean isInAskedZone(int candidate);
 
-        /**
-         * @return zone of that worker, 0 to 63.
-         */
+        /** Returns the candidate's zone, 0 to 63. */
         int zone(int candidate);
 
-        /**
-         * @return the zone asked for, as a bit, or {@link #ALL_ZONES}.
-         */
+        /** Returns the requested zone as a mask, or {@link #ALL_ZONES} if none was requested. */
         long askedZones();
 
-        /**
-         * @return the zones of all candidates, as bits; there may be more than those.
-         */
+        /** Returns a mask that includes at least the zones of all candidates. */
         default long zones() {
             long zones = 0;
             for (int i = 0; i < candidates(); i++) {
@@ -88,8 +63,8 @@ public interface ColdPlacementPolicy {
         }
 
         /**
-         * @return the first candidate in one of these zones that fits, from {@code from} on and
-         *     then from 0, or {@link #NO_WORKER}.
+         * Returns the first fitting candidate in these zones, searching from {@code from} and
+         * wrapping around, or {@link #NO_WORKER}.
          */
         default int nextThatFits(final int from, final long zones) {
             final int candidates = candidates();
@@ -102,10 +77,7 @@ public interface ColdPlacementPolicy {
             return NO_WORKER;
         }
 
-        /**
-         * @return the candidate in one of these zones with the most free memory of those that fit,
-         *     the first of equals, or {@link #NO_WORKER}.
-         */
+        /** Returns the first fitting candidate with the most free memory in these zones, or -1. */
         default int emptiest(final long zones) {
             int best = NO_WORKER;
             for (int i = 0; i < candidates(); i++) {
@@ -118,9 +90,7 @@ public interface ColdPlacementPolicy {
             return best;
         }
 
-        /**
-         * @return index of the worker, a tie-breaker.
-         */
+        /** Returns the candidate's worker index, which serves as a tie-breaker. */
         int worker(int candidate);
     }
 }

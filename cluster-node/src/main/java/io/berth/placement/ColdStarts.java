@@ -7,10 +7,7 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.StartCause;
 
-/**
- * Starts of sandboxes for what waits: how many a function lacks, where they go, and the capacity
- * that is made for them where none fits.
- */
+/** Starts sandboxes for waiting invocations, evicting idle sandboxes if no worker has capacity. */
 public final class ColdStarts {
     private static final int MAX_STARTS = 16;
 
@@ -32,7 +29,7 @@ public final class ColdStarts {
         choice.apply(policy);
     }
 
-    /** Starts as many sandboxes as the function lacks, or has it wait for what that takes. */
+    /** Starts the sandboxes that the function lacks, or makes it wait for the missing resource. */
     void startMore(final int function, final boolean isItsTurn) {
         final long wanted = wantedStarts(function);
         if (wanted <= 0) {
@@ -75,9 +72,7 @@ public final class ColdStarts {
         }
     }
 
-    /**
-     * @return starts that are of use and allowed now; what keeps it from more wakes it.
-     */
+    /** Returns the number of starts needed and allowed now, and schedules a retry for the rest. */
     private long wantedStarts(final int function) {
         final long missing = core.demand.missing(function);
         if (missing <= 0) {
@@ -103,7 +98,7 @@ public final class ColdStarts {
         return core.quotas.allow(function, missing - expected);
     }
 
-    /** Where no worker has room, nothing is evicted for a start that could not get CPU anyway. */
+    /** Returns whether the start must wait for CPU. Checked first, to avoid a useless eviction. */
     private boolean waitsForCpu(final int function, final int worker) {
         if (worker != NONE && core.cpuGate.pacesStart(function, worker)) {
             return true;
@@ -141,21 +136,18 @@ public final class ColdStarts {
     }
 
     /**
-     * Has idle sandboxes make way for as many starts as are missing and the tenant has deficit for;
-     * each is paid for at once, so that the round goes on before the stops are confirmed. Where
-     * several make way for one start, those without deficit left leave what the first of them give
-     * free until all are gone: else they would take it piece by piece, and the start never had
-     * capacity.
+     * Evicts idle sandboxes for the missing starts, as far as the tenant's deficit allows. Each
+     * start is prepaid, so that the round continues before the stops are confirmed.
      *
-     * @return whether capacity is to be gathered: more has to become idle on some worker before
-     *     anything can make way, or several stops are under way for one start.
+     * @return whether to gather capacity: either too little is idle yet, or one start needs several
+     *     stops, whose capacity other tenants would otherwise take piece by piece.
      */
     private boolean evictForStarts(final int function, final long missing) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         boolean isGathering = false;
         if (functions.get(function, FunctionTable.PAID_STARTS) > 0) {
             if (functions.get(function, FunctionTable.EVICTIONS) == 0) {
-                // Another took what had made way for it.
+                // Another function took the capacity that was freed for this function.
                 final int made = makeRoom(function);
                 if (made <= 0) {
                     return made == Eviction.NOT_YET;
@@ -199,7 +191,7 @@ public final class ColdStarts {
                 function, FunctionTable.PAID_MB, functions.get(function, FunctionTable.MEMORY_MB));
     }
 
-    /** A booking has ended for the function: the room of its sandbox goes by turns, too. */
+    /** Evicts the sandbox of a booking recalled for this function, if round robin allows it. */
     void takeRoomOf(final int sandbox, final int function) {
         if (functions.get(function, FunctionTable.DELETED) == 1
                 || core.startFailures.isBackingOff(function)
@@ -222,11 +214,10 @@ public final class ColdStarts {
     }
 
     /**
-     * Starts a sandbox on demand for an invocation that does not wait in the queue, for which the
-     * function's scale-up rate allows one more.
+     * Starts a sandbox for an invocation outside the queue. The scale-up rate must allow a start.
      *
-     * @return whether a start was commanded; if not, capacity is being freed where sandboxes can
-     *     make way and nobody else waits for it.
+     * @return whether a start was sent. If no worker fits and no other function waits for capacity,
+     *     the method starts an eviction instead.
      */
     boolean tryStart(final int function, final int zone) {
         if (!core.capacity.mayTake(functions.get(function, FunctionTable.TENANT))) {
@@ -241,7 +232,7 @@ public final class ColdStarts {
             }
             return false;
         }
-        // Its place among those that wait depends on what it has paid.
+        // Dequeue first: the function's queue position depends on its prepaid starts.
         core.scheduler.takeOut(function);
         core.scheduler.payFor(function, false);
         start(function, worker);

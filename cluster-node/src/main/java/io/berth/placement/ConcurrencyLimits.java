@@ -7,9 +7,8 @@ import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
- * Who may take one more slot: the limit of the tenant, the reservation of the function as cap and
- * floor at once, and the pool of what the tenant has not reserved (rule 38). Keeps the sums that
- * this takes: what is reserved, and the slots held under reservations.
+ * Enforces concurrency limits (rule 38): the tenant's limit, a function's reserved concurrency
+ * (both guarantee and maximum), and the tenant's unreserved pool. Maintains the necessary totals.
  */
 final class ConcurrencyLimits {
     private static final long NONE_RESERVED = PlacementCommands.FunctionSettings.NONE_RESERVED;
@@ -24,19 +23,13 @@ final class ConcurrencyLimits {
         this.tenants = state.tenants;
     }
 
-    // ---- what a grant needs
+    // ---- checks before granting a slot
 
-    /**
-     * @return whether one more slot may be granted to the function now.
-     */
     boolean mayTakeSlot(final int function) {
         return blocking(function) == RejectReason.NONE;
     }
 
-    /**
-     * @return the limit that keeps the function from one more slot: FUNCTION_DISABLED,
-     *     TENANT_CONCURRENCY, FUNCTION_CONCURRENCY or UNRESERVED_CONCURRENCY; NONE where none does.
-     */
+    /** Returns the limit that denies the function another slot, or NONE. */
     RejectReason blocking(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         if (isDisabled(function)) {
@@ -57,11 +50,9 @@ final class ConcurrencyLimits {
     }
 
     /**
-     * Bookings serve calls whose requests still wait here, so with bookings the queue counts only
-     * against a client that reuses such requests for its later calls.
-     *
-     * @return the limit whose free slots are all wanted by calls that wait for the function, as in
-     *     a burst while its sandboxes start; NONE where there is none.
+     * Returns the limit whose free slots are all claimed by the function's queued calls, or NONE.
+     * Bookings may serve calls whose requests are still queued, so with bookings the queue counts
+     * only against a client that reuses such requests for later calls.
      */
     RejectReason spokenFor(final int function, final boolean holdsCalls) {
         final long left = grantable(function);
@@ -80,9 +71,7 @@ final class ConcurrencyLimits {
                 : RejectReason.UNRESERVED_CONCURRENCY;
     }
 
-    /**
-     * @return slots that the function could be granted now if no other took any; not below 0.
-     */
+    /** Returns how many slots the function could get now if no other function took any. */
     long grantable(final int function) {
         final long ofTenant = ofTenant(function);
         final long ofFunction = ofFunction(function);
@@ -91,9 +80,8 @@ final class ConcurrencyLimits {
     }
 
     /**
-     * @return slots left by the function's own reservation alone, {@link Long#MAX_VALUE} without
-     *     one or where versions share it; not below 0. What is less than this is for want of what
-     *     other functions of the tenant hold.
+     * Returns the unused slots of the function's reservation, ignoring the tenant's limit, or
+     * {@link Long#MAX_VALUE} if it has no reservation or shares it with its versions.
      */
     long ownGrantable(final int function) {
         if (!isReserved(function) || functions.sharesLimit(function)) {
@@ -134,9 +122,8 @@ final class ConcurrencyLimits {
     // ---- lowered limits (rule 53)
 
     /**
-     * Whether more slots are held than its reservation allows, or the pool that it shares, even
-     * without the bookings that are ending. Reservations and pool add up to the limit of the
-     * tenant.
+     * Returns whether the function's reservation, or else its tenant's unreserved pool, is exceeded
+     * even after the ending bookings have ended.
      */
     boolean isExceeded(final int function) {
         return isReserved(function)
@@ -144,18 +131,15 @@ final class ConcurrencyLimits {
                 : isPoolExceeded(functions.get(function, FunctionTable.TENANT));
     }
 
-    /** The same of what the tenant has not reserved. */
+    /** Returns whether the tenant's unreserved pool is exceeded, ignoring ending bookings. */
     boolean isPoolExceeded(final int tenant) {
         return unreservedInFlight(tenant) - tenants.get(tenant, TenantTable.UNRESERVED_ENDING)
                 > unreservedLimit(tenant);
     }
 
-    // ---- what is told of a limit
+    // ---- details of a limit, for reporting
 
-    /**
-     * @return whose limit it is: the index of the tenant or the id of the function; 0 where it is
-     *     no limit of this class.
-     */
+    /** Returns the tenant index or function ID that owns the limit, or 0 for other reasons. */
     long owner(final int function, final RejectReason limit) {
         switch (limit) {
             case TENANT_CONCURRENCY:
@@ -169,9 +153,7 @@ final class ConcurrencyLimits {
         }
     }
 
-    /**
-     * @return slots held that count against the limit.
-     */
+    /** Returns the number of held slots that count against the limit. */
     long current(final int function, final RejectReason limit) {
         switch (limit) {
             case TENANT_CONCURRENCY:
@@ -187,9 +169,7 @@ final class ConcurrencyLimits {
         }
     }
 
-    /**
-     * @return most slots that the limit allows, not below 0.
-     */
+    /** Returns the number of slots that the limit allows, never negative. */
     long allowed(final int function, final RejectReason limit) {
         switch (limit) {
             case TENANT_CONCURRENCY:
@@ -208,16 +188,12 @@ final class ConcurrencyLimits {
 
     // ---- reservations
 
-    /**
-     * @return whether the function has slots of its own; a deleted one has none.
-     */
+    /** Returns whether the function has reserved concurrency. A deleted function has none. */
     boolean isReserved(final int function) {
         return functions.isReserved(function);
     }
 
-    /**
-     * @return whether the function is switched off by a reservation of 0.
-     */
+    /** Returns whether the function is disabled by a reserved concurrency of 0. */
     boolean isDisabled(final int function) {
         return functions.get(function, FunctionTable.DELETED) == 0
                 && functions.get(function, FunctionTable.RESERVED_CONCURRENCY) == 0;
@@ -228,17 +204,16 @@ final class ConcurrencyLimits {
                 - tenants.get(tenant, TenantTable.RESERVED_IN_FLIGHT);
     }
 
-    /** Below 0 where the tenant's limit is below what its functions reserve. */
+    /** Returns the size of the unreserved pool, negative if reservations exceed the limit. */
     private long unreservedLimit(final int tenant) {
         return tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT)
                 - tenants.get(tenant, TenantTable.RESERVED);
     }
 
     /**
-     * @return whether a slot that the function has just given back can be of use to other functions
-     *     of its tenant. A slot under a reservation only helps its own function and its versions,
-     *     unless the tenant had no more slots left than wait: one that starts as many as the tenant
-     *     can grant may start one more.
+     * Returns whether a slot that the function just released can help other functions of its
+     * tenant. A reserved slot helps only its function and that function's versions, unless the
+     * tenant's own limit was holding back queued calls or their starts.
      */
     boolean freedForOthers(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
@@ -249,7 +224,7 @@ final class ConcurrencyLimits {
 
     // ---- changes
 
-    /** A slot of the function was granted (1) or came free (-1). */
+    /** Counts a slot of the function as granted ({@code by} is 1) or released (-1). */
     void changeInFlight(final int function, final int by) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         final int before = functions.get(function, FunctionTable.IN_FLIGHT);
@@ -265,14 +240,14 @@ final class ConcurrencyLimits {
         state.cell.add(CellTable.IN_FLIGHT, by);
     }
 
-    /** The reservation of a function that is not deleted changes; what it holds moves with it. */
+    /** Changes a live function's reservation and moves its held slots to the matching total. */
     void reserve(final int function, final long reservation) {
         countReservation(function, -1);
         functions.set(function, FunctionTable.RESERVED_CONCURRENCY, reservation);
         countReservation(function, 1);
     }
 
-    /** To be called while the function is not marked deleted yet: it reserves nothing any more. */
+    /** Releases the function's reservation. Call before marking the function as deleted. */
     void beforeDelete(final int function) {
         countReservation(function, -1);
     }
@@ -289,34 +264,23 @@ final class ConcurrencyLimits {
         }
     }
 
-    /**
-     * @return slots reserved by the function, 0 without a reservation.
-     */
     long reservation(final int function) {
         return isReserved(function)
                 ? functions.get(function, FunctionTable.RESERVED_CONCURRENCY)
                 : 0;
     }
 
-    /**
-     * @return slots that such settings reserve.
-     */
+    /** Returns the number of slots that these settings reserve. */
     static long slotsOf(final PlacementCommands.FunctionSettings settings) {
         return settings.reservedConcurrency() == NONE_RESERVED ? 0 : settings.reservedConcurrency();
     }
 
-    /**
-     * @return whether a sum of reservations may take the place of another: one that is not higher
-     *     always may.
-     */
+    /** Returns whether the new total reservation is no higher, or leaves the unreserved minimum. */
     boolean mayReserve(final long limit, final long reservedBefore, final long reserved) {
         return reserved <= reservedBefore || limit - reserved >= state.policy.unreservedFloor();
     }
 
-    /**
-     * @return whether the tenant may get this limit: a higher one always, a lower one as long as it
-     *     leaves the floor beside what is reserved.
-     */
+    /** Returns whether the tenant may get this limit. Lowering must keep the unreserved minimum. */
     boolean mayLimit(final int tenant, final int limit) {
         return limit >= tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT)
                 || tenants.get(tenant, TenantTable.RESERVED) == 0

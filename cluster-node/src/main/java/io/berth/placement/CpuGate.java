@@ -11,43 +11,41 @@ import io.berth.wire.CpuLoad;
 import io.berth.wire.InvokeFlags;
 
 /**
- * Decides whether calls wait for the sandboxes that already run, instead of getting one more on a
- * worker whose CPUs are saturated (rule 57). More processes would not finish more calls there.
+ * Decides whether calls wait for running sandboxes instead of getting another sandbox on a worker
+ * whose CPUs are saturated (rule 57), where more processes would not raise throughput.
  *
- * <p>The measurements may be wrong, so every hold has a way out that does not depend on them: it
- * ends when no call of the function completes any more, or when the queue grows long.
+ * <p>Because measurements may be wrong, a wait also ends when the function's calls stop completing
+ * or its queue grows long.
  */
 final class CpuGate {
     /** Demand, in thousandths of the available CPU, from which a worker gets no further start. */
     private static final int START_LOAD = 1_250;
 
-    /** The same for an idle sandbox, which costs nothing to use. */
+    /** CPU demand (thousandths) from which a worker's idle sandboxes get no further calls. */
     private static final int GRANT_LOAD = 2_000;
 
-    /** The same for taking a booking away. The gap to the other two prevents oscillation. */
+    /** CPU demand (thousandths) from which bookings are ended; higher, to prevent oscillation. */
     private static final int SHRINK_LOAD = 3_000;
 
     /** With fewer millicores available, the worker's own threads lack CPU, too. */
     private static final int STARVED_CPU = ONE / 2;
 
-    /** Calls of this length share the CPUs rather than queue behind each other. */
+    /** Calls at least this long share the CPUs instead of queueing behind each other. */
     private static final long LONG_CALL_NS = 500_000_000L;
 
-    /** Workers report their load this often, so a held function is tried again this often. */
+    /** Retry interval for a function that waits for CPU; equal to the load report interval. */
     private static final long RETRY_NS = 250_000_000L;
 
-    /** After this time, the reports of workers reflect the burst that began the wait. */
+    /** Time until the workers' load reports reflect the burst that caused the wait. */
     private static final long MEASURED_NS = 2 * RETRY_NS;
 
-    /** Workers tell of runs under bookings only once a second. */
+    /** Extra delay before a stall is assumed: workers report booked runs only once a second. */
     private static final long BOOKED_DELAY_NS = 1_500_000_000L;
 
     /** A function has stalled when no call has ended for this many average runs. */
     private static final int STALL_RUNS = 4;
 
-    /**
-     * While CPUs are idle against the prediction, a function grows by one in this many at a time.
-     */
+    /** If CPUs are unexpectedly idle, a function may start one sandbox per this many busy slots. */
     private static final int GROWTH_DIVISOR = 4;
 
     private final PlacementCore core;
@@ -64,11 +62,9 @@ final class CpuGate {
 
     // ---- decisions
 
-    /**
-     * Whether the queue of the function waits instead of getting a start on this worker, its best.
-     */
+    /** Returns whether queued calls wait for CPU instead of starting a sandbox on this worker. */
     boolean holdsStart(final int function, final int worker) {
-        // Its sandboxes are all in use now, even if the last report is from before the burst.
+        // Assume all the function's sandboxes are busy: the last report may predate the burst.
         final long here =
                 (long) state.fleet.onWorker(function, worker) * core.loads.share(function);
         if (!isSaturated(function, worker, START_LOAD) && !reaches(here, worker, START_LOAD)) {
@@ -81,9 +77,8 @@ final class CpuGate {
     }
 
     /**
-     * Whether the function waits for its running start instead of getting another on this worker,
-     * its best, whatever its share. On a starved worker calls hold their slots for longer, which
-     * asks for more sandboxes, whose starts take yet more CPU.
+     * Returns whether the function must finish its current start before another on this CPU-starved
+     * worker. Starved calls run longer and so cause more starts, which take yet more CPU.
      */
     boolean pacesStart(final int function, final int worker) {
         return core.loads.reports(worker)
@@ -95,16 +90,14 @@ final class CpuGate {
                 && !hasStalled(function);
     }
 
-    /**
-     * Whether the queue of the function waits instead of getting an idle sandbox on this worker.
-     */
+    /** Returns whether queued calls wait for CPU instead of using an idle sandbox here. */
     boolean holdsGrant(final int function, final int worker) {
         return isSaturated(function, worker, GRANT_LOAD)
                 && hasFairShare(function, 1)
                 && holdsQueue(function, worker);
     }
 
-    /** The same for a request that has just arrived at an empty queue. */
+    /** Like {@link #holdsGrant}, for a request that has just arrived at an empty queue. */
     boolean holdsArrival(
             final int function, final int worker, final int flags, final long deadlineNs) {
         return isSaturated(function, worker, GRANT_LOAD)
@@ -140,8 +133,8 @@ final class CpuGate {
     }
 
     /**
-     * Workers share their CPUs between tenants and then functions, so a function below its share
-     * gains from another sandbox even on a saturated worker.
+     * Returns whether the function uses {@code times} its fair CPU share. Below that share, another
+     * sandbox helps even on a saturated worker, as workers divide CPU by tenant and function.
      */
     private boolean hasFairShare(final int function, final int times) {
         final long fair =
@@ -191,7 +184,10 @@ final class CpuGate {
                 || soloNs < LONG_CALL_NS && expectedWaitNs(function) < longestWaitNs(deadlineNs);
     }
 
-    /** A client of release 0.2 leaves a request behind for each such call that a booking serves. */
+    /**
+     * Returns whether a request may be held for CPU. A bookable request of a release 0.2 client may
+     * not, because it stays queued even after a booking has served its call.
+     */
     private static boolean isPatient(final int flags) {
         return (flags & InvokeFlags.MAY_BOOK) == 0
                 || (flags & (InvokeFlags.MAY_WAIT | InvokeFlags.HOLDS_CALLS)) != 0;
@@ -219,7 +215,7 @@ final class CpuGate {
         return Math.min(deadlineNs, state.policy.standingQueueNs()) / 2;
     }
 
-    /** Its calls have begun to block, or wait for calls of the same function. */
+    /** Returns whether calls have stopped completing, e.g. because they block on each other. */
     private boolean hasStalled(final int function) {
         if (functions.get(function, FunctionTable.CPU_WAIT_SINCE_NS) == 0) {
             return false;
@@ -233,7 +229,7 @@ final class CpuGate {
         return state.nowNs() - functions.get(function, FunctionTable.PROGRESS_NS) > patienceNs;
     }
 
-    /** The worker still measures idle CPUs although the function has been waiting for them. */
+    /** Returns whether the worker still reports idle CPUs although the function waits for CPU. */
     private boolean isWronglyPredicted(final int function, final int worker) {
         final long sinceNs = functions.get(function, FunctionTable.CPU_WAIT_SINCE_NS);
         return sinceNs != 0
@@ -259,12 +255,12 @@ final class CpuGate {
         return functions.get(function, FunctionTable.HELD_FOR_CPU) == 1;
     }
 
-    /** The queue is being served, which decides again whether it is held. */
+    /** Clears the CPU hold, because the scheduler is about to evaluate the queue again. */
     void reconsider(final int function) {
         functions.set(function, FunctionTable.HELD_FOR_CPU, 0);
     }
 
-    /** A run or a start of the function has ended. */
+    /** Records that a run or sandbox start of the function has finished. */
     void progressed(final int function) {
         if (functions.get(function, FunctionTable.QUEUED) > 0
                 && functions.get(function, FunctionTable.CPU_WAIT_SINCE_NS) != 0) {
@@ -272,7 +268,7 @@ final class CpuGate {
         }
     }
 
-    /** The queue of the function is empty. */
+    /** Resets the CPU wait after the function's queue has become empty. */
     void waitEnded(final int function) {
         functions.set(function, FunctionTable.HELD_FOR_CPU, 0);
         functions.set(function, FunctionTable.CPU_WAIT_SINCE_NS, 0);

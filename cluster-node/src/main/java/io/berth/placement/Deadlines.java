@@ -12,15 +12,15 @@ import io.berth.placement.state.CellTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.PlacementState;
 
-/** Runs what is due, in order (rule 9), and keeps the one cluster timer armed (rule 8). */
+/** Runs due deadlines in order (rule 9) and keeps the single cluster timer armed (rule 8). */
 final class Deadlines {
-    /** One that was moved later and is put right counts as so many nodes of a search. */
+    /** Budget cost, in search nodes, of re-sorting a deadline that was postponed. */
     private static final int NODES_PUT_RIGHT = 32;
 
-    /** Half-done work goes on after this at the latest. */
+    /** Maximum delay before unfinished work continues. */
     private static final long LEFTOVER_TICK_NS = 10_000_000L;
 
-    /** A timer is armed anew only when the new time is earlier by this. */
+    /** The timer is re-armed only if the new time is earlier by at least this much. */
     private static final long REARM_NS = 10_000_000L;
 
     private final PlacementCore core;
@@ -108,7 +108,7 @@ final class Deadlines {
         final DeadlineQueue queue = state.deadlines;
         final long nowNs = state.nowNs();
         if (core.epochs.isClosed() && !core.epochs.isRaising() && !core.digestWalk.hasWork()) {
-            return Long.MAX_VALUE; // held: nothing is due until an operator's word
+            return Long.MAX_VALUE; // nothing is due until an operator raises the epoch
         }
         if (core.hasWork()) {
             return nowNs + LEFTOVER_TICK_NS;

@@ -5,14 +5,13 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
 
 /**
- * What each tenant may still take of freed capacity: deficit round robin (Shreedhar and Varghese,
- * "Efficient Fair Queuing Using Deficit Round Robin", SIGCOMM 1995) over memory. A round gives each
- * tenant its weight times the policy's quantum; it may take as long as it has any of it left, and
- * what the last one cost above that is taken off its next rounds, so that a sandbox larger than the
- * quantum needs no waiting for rounds to add up. What a tenant did not use in a round it loses.
+ * Shares freed memory between tenants by deficit round robin (Shreedhar and Varghese, "Efficient
+ * Fair Queuing Using Deficit Round Robin", SIGCOMM 1995). Each round credits a tenant with its
+ * weight times the policy's quantum, and unused credit expires. A tenant with any credit (deficit)
+ * left may overdraw and repays in later rounds, so a large sandbox need not wait for credit.
  *
- * <p>Rounds are counted for the whole cell; a tenant's deficit is brought up to date when it is
- * needed. So no step ever walks over the tenants, however many rounds a large sandbox takes.
+ * <p>Rounds are counted cluster-wide and deficits are updated lazily, so no step iterates over all
+ * tenants.
  */
 public final class DeficitRoundRobin {
     private final PlacementCore core;
@@ -27,23 +26,16 @@ public final class DeficitRoundRobin {
         this.cell = state.cell;
     }
 
-    /**
-     * @return whether the tenant has deficit left in this round.
-     */
     boolean hasDeficit(final int tenant) {
         return tenants.get(tenant, TenantTable.NEXT_ROUND) <= cell.get(CellTable.ROUND);
     }
 
-    /**
-     * @return what a round gives the tenant, in MB.
-     */
+    /** Returns the tenant's credit per round, in MB. */
     long quantumMb(final int tenant) {
         return (long) tenants.get(tenant, TenantTable.WEIGHT) * state.policy.quantumMb();
     }
 
-    /**
-     * @return what the tenant may still take in this round, in MB; 0 or less: nothing.
-     */
+    /** Returns the MB that the tenant may still take in this round; negative if overdrawn. */
     public long deficitMb(final int tenant) {
         final long quantumMb = quantumMb(tenant);
         final long deficitMb = tenants.get(tenant, TenantTable.DEFICIT_MB);
@@ -55,13 +47,13 @@ public final class DeficitRoundRobin {
         return rounds >= roundsToFull ? quantumMb : deficitMb + rounds * quantumMb;
     }
 
-    /** The tenant has taken so much. */
+    /** Charges the tenant for memory that it has taken. */
     void pay(final int tenant, final long mb) {
         tenants.add(tenant, TenantTable.SERVED_MB, mb);
         set(tenant, deficitMb(tenant) - mb);
     }
 
-    /** The tenant gets back what it had paid for capacity that it does not need any more. */
+    /** Refunds a charge for capacity that the tenant no longer needs. */
     void refund(final int tenant, final long mb) {
         tenants.add(tenant, TenantTable.SERVED_MB, -mb);
         final long deficitMb = deficitMb(tenant) + mb;
@@ -80,16 +72,14 @@ public final class DeficitRoundRobin {
         core.capacity.placeChanged(tenant);
     }
 
-    /**
-     * Rounds pass until the tenant has deficit left; nobody who has some now can use what is free.
-     */
+    /** Skips rounds until the tenant has deficit. Called when no tenant with deficit can start. */
     void advanceTo(final int tenant) {
         if (!hasDeficit(tenant)) {
             cell.set(CellTable.ROUND, tenants.get(tenant, TenantTable.NEXT_ROUND));
         }
     }
 
-    /** The tenant's weight changes: what it has by the old one it keeps. */
+    /** Changes the tenant's weight. The tenant keeps its deficit, up to the new quantum. */
     void setWeight(final int tenant, final int weight) {
         final long deficitMb = deficitMb(tenant);
         tenants.set(tenant, TenantTable.WEIGHT, weight);
@@ -98,11 +88,7 @@ public final class DeficitRoundRobin {
         set(tenant, deficitMb < quantumMb ? deficitMb : quantumMb);
     }
 
-    /**
-     * The quantum changes with the policy, which is not in force yet: every tenant's deficit is
-     * brought up to date by the old one. One pass over the tenants, as it is one operator's
-     * command.
-     */
+    /** Updates every deficit under the old quantum. A full pass is fine for an operator command. */
     void beforePolicy() {
         for (int i = 0; i < tenants.highWater(); i++) {
             if (tenants.isLive(i)) {
@@ -111,7 +97,7 @@ public final class DeficitRoundRobin {
         }
     }
 
-    /** The policy is in force. */
+    /** Caps every deficit at the new policy's quantum. */
     void afterPolicy() {
         for (int i = 0; i < tenants.highWater(); i++) {
             if (tenants.isLive(i)) {

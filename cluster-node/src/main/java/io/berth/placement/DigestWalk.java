@@ -16,14 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The structural digest of a mark (rule 37) of a state that is too large for one entry: taken over
- * the entries that follow, a bounded number of records in each, with the cursor and what it comes
- * to in the state. Each record is taken as it is when the walk comes to it, which is at the same
- * entry on every node, so that equal states give equal digests, and what has parted shows unless it
- * is the same again by then. A mark that comes while a walk is under way is answered by that walk.
+ * Computes the structural digest for a digest mark (rule 37). A large state is digested over
+ * several log entries, a bounded number of records each, with the cursor and partial hash kept in
+ * the state. Every node reaches each record at the same entry, so equal states give equal digests.
+ * A mark that arrives during a walk gets that walk's result.
  */
 public final class DigestWalk {
-    /** Records taken in one entry; a state with no more is taken in the entry of the mark. */
+    /** Records digested per log entry. A state this small is digested in the mark's own entry. */
     static final int MAX_RECORDS = 4_096;
 
     private static final int NO_WALK = 0;
@@ -47,12 +46,12 @@ public final class DigestWalk {
         laterPart = slotPart + state.deadlines.kinds();
     }
 
-    /** The tables of feature level 2 are the last parts. */
+    /** Returns the last part of the walk. The tables of feature level 2 come last. */
     private int lastPart() {
         return laterPart - 1 + (state.level.isAtLeast(2) ? state.laterTables.size() : 0);
     }
 
-    /** Null: the part is no table. */
+    /** Returns the part's table, or null if the part is the request slots or a deadline heap. */
     private RecordTable tableOf(final int part) {
         if (part >= laterPart) {
             return state.laterTables.get(part - laterPart);
@@ -62,7 +61,7 @@ public final class DigestWalk {
 
     // ---- the mark
 
-    /** An operator marks the digest: answered now, or when a walk has come to its end. */
+    /** Handles an operator's digest mark, responding immediately or when the walk finishes. */
     public void mark(
             final long sessionId,
             final long correlationId,
@@ -115,7 +114,7 @@ public final class DigestWalk {
         return cell.get(CellTable.MARK_PART) != NO_WALK;
     }
 
-    /** At the end of an entry: goes on, and says what it has come to where that was the last. */
+    /** Continues the walk at the end of a log entry, and publishes the digest once complete. */
     void step(final long entries, final StateDigest rolling) {
         digest.reset(cell.get(CellTable.MARK_HASH));
         int left = MAX_RECORDS;
@@ -133,10 +132,7 @@ public final class DigestWalk {
         }
     }
 
-    /**
-     * Takes records of one part until there are no more of it or so many were taken, or those of
-     * one client more. @return how many; the end of a part counts as one.
-     */
+    /** Digests about {@code most} records of the current part and returns how many it digested. */
     private int take(final int most) {
         final int part = cell.get(CellTable.MARK_PART) - 1;
         final int end = sizeOf(part);
@@ -163,7 +159,7 @@ public final class DigestWalk {
         return part == slotPart ? state.clients.highWater() : deadlines(part).highWater();
     }
 
-    /** Parts behind the request slots are the kinds of deadlines. */
+    /** Returns the deadline heap of a part that follows the request slots. */
     private DeadlineHeap deadlines(final int part) {
         return state.deadlines.ofKind(part - slotPart);
     }
@@ -212,7 +208,7 @@ public final class DigestWalk {
         if (part < lastPart()) {
             return;
         }
-        // The cell's record changes with each step of the walk: it is taken in the last one.
+        // The cluster record changes with every step of the walk, so it is digested last.
         SettingsColumns.add(digest, state.settings);
         SettingsColumns.add(digest, state.policy);
         state.labels.digest(digest);

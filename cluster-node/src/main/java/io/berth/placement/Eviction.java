@@ -9,28 +9,26 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.wire.CpuLoad;
 
 /**
- * Frees capacity for a start where none fits: on one worker, the idle sandboxes of least worth make
- * way ({@link GreedyDual}, under every keep-alive policy). The worker is the one where the least is
- * lost among those looked at, which are at most {@value #MAX_LOOKED_AT} that may serve the
- * function, from a random place on: lost is what the worth of those that would go exceeds the clock
- * of their worker, since clocks of different workers don't compare; at a tie the one with the most
- * free memory. What provisioned concurrency holds stays, and so does what another tenant keeps by
- * {@link FairShares}.
+ * Frees capacity for a start by stopping the least valuable idle sandboxes ({@link GreedyDual}) on
+ * one worker. It examines up to {@value #MAX_LOOKED_AT} eligible workers from a random position and
+ * picks the smallest loss, then the most free memory. The loss is the victims' worth above their
+ * worker's clock, as clocks of different workers are not comparable. Provisioned sandboxes and
+ * those that {@link FairShares} keeps for another tenant are spared.
  */
 final class Eviction {
-    /** What {@link #evictFor} returns where more has to become idle first. */
+    /** Result of {@link #evictFor} when more sandboxes must become idle first. */
     static final int NOT_YET = -1;
 
     private static final int MAX_LOOKED_AT = 64;
     private static final int MAX_EVICTED = 16;
 
-    /** Idle sandboxes looked at on a worker, with those that must stay. */
+    /** Maximum idle sandboxes examined per worker, including provisioned ones. */
     private static final int MAX_WALKED = 32;
 
-    /** Kept sandboxes of other tenants that are passed over on a worker, besides those. */
+    /** Maximum sandboxes skipped per worker because {@link FairShares} keeps them. */
     private static final int MAX_PASSED = 128;
 
-    /** Sandboxes cease to be kept without any event, so a function that met one tries again. */
+    /** Retry delay after sparing a sandbox: no event signals the end of fair-share protection. */
     private static final long RETRY_NS = 1_000_000_000L;
 
     /** The workers on which an eviction may take place. */
@@ -46,13 +44,13 @@ final class Eviction {
     private final SandboxTable sandboxes;
     private final FunctionTable functions;
 
-    /** A worker of which idle sandboxes are weighed counts as so many nodes of a search. */
+    /** Budget cost, in search nodes, of evaluating one worker's idle sandboxes. */
     private static final int WEIGHED_NODES = 32;
 
-    /** One that is put in order counts as so many nodes of a search. */
+    /** Budget cost, in search nodes, of sorting one sandbox into the eviction order. */
     private static final int SETTLED_NODES = 16;
 
-    /** What the last call of {@link #weigh} found. */
+    /** The loss and the memory that the last call of {@link #weigh} computed. */
     private long weighedLoss;
 
     private long weighedMb;
@@ -76,7 +74,7 @@ final class Eviction {
 
     // ---- worth
 
-    /** Sets what the sandbox is worth from now on, before it is listed as idle. */
+    /** Computes the sandbox's eviction priority (worth). Call before listing it as idle. */
     void appraise(final int sandbox) {
         if (core.provisioned.isHeld(sandbox)) {
             sandboxes.set(sandbox, SandboxTable.WORTH, GreedyDual.PROVISIONED);
@@ -91,7 +89,7 @@ final class Eviction {
         }
     }
 
-    /** Sets it anew for one that is idle already. */
+    /** Recomputes the worth of a sandbox that is already idle. */
     void reappraise(final int sandbox) {
         final int worker = sandboxes.get(sandbox, SandboxTable.WORKER);
         state.idleOrder.remove(worker, sandbox);
@@ -110,10 +108,10 @@ final class Eviction {
     // ---- capacity
 
     /**
-     * Stops idle sandboxes of one worker, so that the function fits there when they are gone.
+     * Stops idle sandboxes on one worker to free capacity for the function.
      *
-     * @return how many were stopped; 0: none, as only a start slot is missing, or no worker will
-     *     ever do; {@link #NOT_YET}: some worker will do when more is idle there.
+     * @return the number stopped; 0 if only a start slot is missing or no worker can ever fit;
+     *     {@link #NOT_YET} if more sandboxes must become idle first.
      */
     int evictFor(final int function) {
         final boolean avoidsSuspects =
@@ -127,7 +125,7 @@ final class Eviction {
         return evicted;
     }
 
-    /** Makes room for the function on a healthy worker that has a free core, if there is one. */
+    /** Frees capacity for the function on a healthy worker with a free core, if one exists. */
     void evictForFreeCore(final int function) {
         beginSearch(function, core.shares.hasRivals(function));
         evictFor(function, Scope.FREE_CORE);
@@ -144,9 +142,7 @@ final class Eviction {
         return isSpared;
     }
 
-    /**
-     * Whether idle sandboxes of a healthy worker can make room for the function, or are doing so.
-     */
+    /** Returns whether eviction on a healthy worker can make the function fit, or is under way. */
     boolean canMakeRoomOnHealthy(final int function) {
         if (!state.level.isAtLeast(3)) {
             return false;
@@ -166,7 +162,7 @@ final class Eviction {
         return isFound;
     }
 
-    /** Changes nothing, unlike {@link #weigh}. */
+    /** Returns whether eviction could free enough memory. Has no effect on the eviction order. */
     private boolean mayEvictEnough(final int worker, final int memoryMb) {
         long evictableMb = 0;
         int sandbox = state.workerSandboxes.first(worker);
@@ -231,7 +227,7 @@ final class Eviction {
         return evict(best, function);
     }
 
-    /** Compares the worker that was weighed last with the best so far. */
+    /** Compares the worker most recently passed to {@link #weigh} with the best worker so far. */
     private boolean isBetter(
             final int function,
             final int worker,
@@ -246,8 +242,8 @@ final class Eviction {
     }
 
     /**
-     * Passing over a loaded worker evicts more valuable sandboxes, which are soon started again.
-     * That pays only for a call that computes for longer than a start takes, or that may do so.
+     * Returns whether to prefer a worker with a free core, despite evicting more valuable
+     * sandboxes. That pays off only if a call's CPU time is unknown or exceeds the start time.
      */
     private boolean needsFreeCore(final int function) {
         final long soloNs = functions.get(function, FunctionTable.SOLO_RUN_NS);
@@ -265,7 +261,7 @@ final class Eviction {
                 && !core.startFailures.isAvoided(function, worker, StartFailures.PASSES - 1);
     }
 
-    /** Only a start slot is missing: those come free by themselves. */
+    /** Returns whether the sandbox fits without eviction, ignoring start slots. */
     private boolean fits(final int worker, final int memoryMb) {
         return !state.sandboxes.isFull()
                 && freeMb(worker) >= memoryMb
@@ -278,7 +274,7 @@ final class Eviction {
                 && availableMb(worker) + workers.get(worker, WorkerTable.IDLE_MB) >= memoryMb;
     }
 
-    /** What is free there and not part of the capacity that is being made for another start. */
+    /** Returns the worker's free memory, or 0 while it is evicting for another start. */
     private long availableMb(final int worker) {
         return workers.get(worker, WorkerTable.EVICTIONS) > 0 ? 0 : freeMb(worker);
     }
@@ -289,10 +285,8 @@ final class Eviction {
     }
 
     /**
-     * Adds up what would be lost there. Where more than {@value #MAX_EVICTED} would have to go, the
-     * loss counts as the largest there is, and the fullest gain decides.
-     *
-     * @return whether anything can make way.
+     * Computes the loss from evicting on this worker, and returns whether any sandbox is evictable.
+     * If {@value #MAX_EVICTED} evictions do not suffice, the loss counts as the maximum.
      */
     private boolean weigh(final int worker, final int memoryMb) {
         final long clock = workers.get(worker, WorkerTable.EVICTION_CLOCK);
@@ -316,7 +310,7 @@ final class Eviction {
         core.steps.takeNodes(WEIGHED_NODES);
         final boolean isEnough = madeMb >= memoryMb;
         if (!isEnough && passed > 0 && idle == NONE) {
-            return false; // The rest is kept, so these would be stopped in vain.
+            return false; // The rest is protected, so these evictions would not suffice.
         }
         weighedLoss = isEnough ? loss : GreedyDual.PROVISIONED;
         weighedMb = isEnough ? freeMb : madeMb;
@@ -328,7 +322,7 @@ final class Eviction {
         return nextToGo(state.idleOrder.first(worker));
     }
 
-    /** The first idle sandbox from this one on that is not spared; -1 if none is found. */
+    /** Returns the first unprotected idle sandbox, starting at {@code from}, or -1. */
     private int nextToGo(final int from) {
         int idle = from;
         while (idle != NONE && isSpared(idle)) {
@@ -347,10 +341,12 @@ final class Eviction {
         return worth == GreedyDual.PROVISIONED ? GreedyDual.worth(clock, value(idle)) : worth;
     }
 
-    /** What must stay is put behind all others, so that it is not in the way again. */
+    /**
+     * Returns whether the sandbox is evictable. Moves a provisioned one to the end of the order.
+     */
     private boolean mayGo(final int idle) {
         if (sandboxes.get(idle, SandboxTable.POOLED) == SandboxTable.LEAVING) {
-            // Its worker is in use again, and a sweep is about to count it anew.
+            // Its worker is back in use, and a sweep is about to recount the sandbox.
             return false;
         }
         if (!core.provisioned.isHeld(idle)) {
@@ -388,11 +384,7 @@ final class Eviction {
         core.observer.evicted(idle);
     }
 
-    /**
-     * Stops a sandbox that a recall has made idle, where the function may take its place.
-     *
-     * @return whether it is stopped.
-     */
+    /** Evicts a sandbox idled by a recall if the function can replace it; returns true if so. */
     boolean evictRecalled(final int sandbox, final int function) {
         final int worker = sandboxes.get(sandbox, SandboxTable.WORKER);
         final boolean isOfUse =

@@ -11,16 +11,16 @@ import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 
 /**
- * What a tenant within its fair share of the workers' memory may count on (rule 60): it keeps the
- * sandboxes that it uses, takes them again without waiting for its turn, and waits for room instead
- * of being rejected. Running calls are never ended, so a sandbox that another tenant's burst has
- * taken would be gone for as long as those calls last.
+ * Protects tenants that are within their fair share of worker memory (rule 60). Such a tenant keeps
+ * its recently used sandboxes, reuses them without waiting for its round-robin turn, and waits for
+ * capacity instead of being rejected. Running calls are never preempted, so capacity lost to
+ * another tenant's burst would be gone until those calls finish.
  */
 final class FairShares {
     /** A sandbox is kept for this long after its last use. */
     private static final long KEPT_NS = 5_000_000_000L;
 
-    /** The same for the only sandbox of a function. */
+    /** A function's only sandbox is kept for this long after its last use. */
     private static final long LAST_KEPT_NS = 60_000_000_000L;
 
     private static final int MAX_WORKERS = 64;
@@ -42,13 +42,13 @@ final class FairShares {
         this.workers = state.workers;
     }
 
-    /** Whether the rule is in force and another tenant is active. */
+    /** Returns whether fair shares are enabled and another tenant is active. */
     boolean hasRivals(final int function) {
         return state.level.isAtLeast(3)
                 && state.tenantMemory.weightOfOthers(tenantOf(function)) > 0;
     }
 
-    /** Whether the tenant keeps the sandbox when this function of another tenant needs room. */
+    /** Returns whether the sandbox is protected from eviction for this function. */
     boolean isKept(final int sandbox, final int function) {
         final int owner = state.tenantOfSandbox(sandbox);
         final int claimant = tenantOf(function);
@@ -74,9 +74,8 @@ final class FairShares {
     }
 
     /**
-     * Whether room for the function must be made without the sandboxes that other tenants keep.
-     * That is not so if no healthy worker could ever make it without them, because of the
-     * function's size or labels: it would starve.
+     * Returns whether evictions for the function must spare other tenants' protected sandboxes.
+     * They need not if the function's size or labels would then make it starve.
      */
     boolean sparesKept(final int function) {
         if (!hasRivals(function)) {
@@ -104,7 +103,7 @@ final class FairShares {
                 !state.sandboxes.isFull()
                         && workers.get(worker, WorkerTable.SANDBOXES)
                                 < workers.get(worker, WorkerTable.MAX_SANDBOXES);
-        // The newest come first, as they are the likeliest to belong to a burst.
+        // Examine the newest sandboxes first: they most likely belong to a burst.
         int sandbox = state.workerSandboxes.last(worker);
         for (int i = 0; i < MAX_SANDBOXES && sandbox != NONE && (missingMb > 0 || !hasPlace); i++) {
             if (!isKept(sandbox, function)
@@ -121,7 +120,7 @@ final class FairShares {
         return missingMb <= 0 && hasPlace;
     }
 
-    /** Whether the function may take an idle sandbox of its own without a turn of its tenant. */
+    /** Returns whether the function may reuse an idle sandbox outside its tenant's turn. */
     boolean reusesFreely(final int function) {
         final int tenant = tenantOf(function);
         return core.capacity.isContended()
@@ -130,9 +129,7 @@ final class FairShares {
                 && isWithinShare(tenant, 0, state.tenantMemory.weightOfOthers(tenant));
     }
 
-    /**
-     * The function gathers room. If it needs kept sandboxes, their tenants must leave them idle.
-     */
+    /** Suspends out-of-turn reuse while the function gathers capacity from protected sandboxes. */
     void gathers(final int function, final long untilNs) {
         if (hasRivals(function)
                 && untilNs > state.cell.get(CellTable.TURNS_UNTIL_NS)
@@ -141,9 +138,7 @@ final class FairShares {
         }
     }
 
-    /**
-     * Whether a call that may not wait does so all the same, for the first sandbox of its function.
-     */
+    /** Returns whether a call without mayWait still waits for its function's first sandbox. */
     boolean waitsForRoom(final int function) {
         if (!hasRivals(function)
                 || state.sandboxes.isFull()
@@ -168,7 +163,7 @@ final class FairShares {
                 && !core.startFailures.isSuspectFor(function, worker);
     }
 
-    /** Whether its tenant is within its share with one more sandbox of the function. */
+    /** Returns whether the tenant stays within its share with one more sandbox of the function. */
     private boolean staysWithinShare(final int function) {
         final int tenant = tenantOf(function);
         return isWithinShare(

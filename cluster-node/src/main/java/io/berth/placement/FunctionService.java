@@ -12,10 +12,7 @@ import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 
-/**
- * Functions and tenants: created, versioned, limited, deleted and retired; what their runs and
- * starts take.
- */
+/** Creates, updates and deletes functions and tenants, and averages run and start times. */
 public final class FunctionService {
     private static final long NONE_RESERVED = PlacementCommands.FunctionSettings.NONE_RESERVED;
     private static final int DEFAULT_TENANT_QUEUE = 100_000;
@@ -47,9 +44,7 @@ public final class FunctionService {
                 : state.functionsByName.getValue(PlacementState.functionKey(tenant, name));
     }
 
-    /**
-     * @return the tenant, made where it did not exist; -1 where the table is full.
-     */
+    /** Returns the tenant, creating it if necessary, or -1 if the table is full. */
     int tenantOrNew(final String name) {
         final int known = findTenant(name);
         if (known != NONE) {
@@ -76,7 +71,7 @@ public final class FunctionService {
 
     // ---- functions
 
-    /** Creates the function or changes it. @return NONE, or why nothing has changed. */
+    /** Creates or updates the function. Returns NONE on success, else the rejection reason. */
     RejectReason put(final PlacementCommands.FunctionSettings settings) {
         final int function = settings == null ? NONE : find(settings.tenant(), settings.name());
         if (function != NONE && functions.isVersion(function)) {
@@ -120,9 +115,8 @@ public final class FunctionService {
     }
 
     /**
-     * @param function the function that is to get the settings, or -1 for a new one.
-     * @return why its reservation or provisioned sandboxes can't be had, else NONE. What raises
-     *     nothing is taken, whatever was lowered since.
+     * Returns why the reserved or provisioned concurrency or the labels are rejected, or NONE.
+     * Settings that raise nothing always pass. {@code function} is -1 for a new function.
      */
     private RejectReason refusalOf(
             final int function, final PlacementCommands.FunctionSettings settings) {
@@ -166,12 +160,12 @@ public final class FunctionService {
                 && Limits.utf8Length(code) <= Limits.MAX_CODE_BYTES;
     }
 
-    /** Creates the function; the tables have room. */
+    /** Creates the function. The table must not be full. */
     private int create(final int tenant, final PlacementCommands.FunctionSettings settings) {
         return create(functions.allocate(), tenant, settings);
     }
 
-    /** The same in a fresh record. */
+    /** Creates the function in a newly allocated record. */
     int create(
             final int function,
             final int tenant,
@@ -188,14 +182,14 @@ public final class FunctionService {
     }
 
     /**
-     * Takes changed settings. What a sandbox is made of makes a new version, and sandboxes of the
-     * one before serve no new invocation; limits alone count at once and replace none.
+     * Applies changed settings. A change that affects sandboxes creates a new revision, whose
+     * predecessors get no new calls. Changed limits apply immediately and replace no sandbox.
      */
     void update(final int function, final PlacementCommands.FunctionSettings settings) {
         update(function, settings, functions.perSandbox(function));
     }
 
-    /** The same with the slots of a sandbox, as one deployment. */
+    /** Applies changed settings and the number of slots per sandbox as one deployment. */
     void update(
             final int function,
             final PlacementCommands.FunctionSettings settings,
@@ -215,9 +209,8 @@ public final class FunctionService {
     }
 
     /**
-     * Stops idle sandboxes of former versions, a bounded number now and the rest by the function's
-     * timer. They are the least recently used: none of them becomes idle any more. Those of a
-     * deleted function are cleared with what waits for it; with its last one, its record is gone.
+     * Stops idle sandboxes of earlier revisions, which are at the pool's least recently used end: a
+     * batch now, the rest on the function's timer. The scheduler clears deleted functions.
      */
     void stopFormer(final int function) {
         if (functions.get(function, FunctionTable.DELETED) == 1) {
@@ -246,9 +239,7 @@ public final class FunctionService {
                         == state.labels.bits(settings.labels());
     }
 
-    /**
-     * A released operator is shown a process as a handler, and says that back with other limits.
-     */
+    /** Returns the kind to store. Older clients see PROCESS as HANDLER and send that back. */
     private int kindOf(final int function, final PlacementCommands.FunctionSettings settings) {
         final boolean isSaidBack =
                 settings.kind() == SandboxKind.HANDLER
@@ -258,7 +249,7 @@ public final class FunctionService {
         return (isSaidBack ? SandboxKind.PROCESS : settings.kind()).value();
     }
 
-    /** Its sandboxes, if it has any, are of a former version from here on. */
+    /** Sets the slots per sandbox. Existing sandboxes then belong to an earlier revision. */
     void setPerSandbox(final int function, final int slots) {
         if (slots == functions.perSandbox(function)) {
             return;
@@ -376,7 +367,7 @@ public final class FunctionService {
         }
     }
 
-    // ---- what was seen
+    // ---- observed durations
 
     void runTook(final int function, final long durationNs) {
         core.cpuGate.progressed(function);
@@ -388,7 +379,7 @@ public final class FunctionService {
                 average < 0 ? taken : average + ((taken - average) >> AVERAGE_SHIFT));
     }
 
-    /** So many runs ended that took so long together: counts as runs that took the same time. */
+    /** Adds a batch of runs to the average run time, treating them as equally long. */
     void runsTook(final int function, final long runs, final long sumNs) {
         final long most = 1 << AVERAGE_SHIFT;
         for (long i = 0; i < runs && i < most; i++) {

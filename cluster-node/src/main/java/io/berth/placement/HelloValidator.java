@@ -7,7 +7,7 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
 import io.berth.schemas.protocol.RejectReason;
 
-/** What a Hello of any peer has to pass before it is looked at. */
+/** Applies the checks that every client's or worker's Hello must pass. */
 public final class HelloValidator {
     private final PlacementCore core;
     private final PlacementState state;
@@ -17,9 +17,7 @@ public final class HelloValidator {
         state = core.state;
     }
 
-    /**
-     * @return whether the Hello was refused, and answered.
-     */
+    /** Rejects the Hello if a check fails, and returns true if it did. */
     public boolean refuses(
             final long sessionId,
             final long nonceHigh,
@@ -51,10 +49,7 @@ public final class HelloValidator {
         return true;
     }
 
-    /**
-     * An incarnation that is registered in an epoch that has ended, or is about to: what it holds
-     * cannot be accounted for, it has to stop all of it and come back as a new one.
-     */
+    /** Returns whether the worker registered in a past or closing epoch and so must restart. */
     private boolean isOfFormerEpoch(final long cellEpochSeen) {
         return cellEpochSeen != 0 && (cellEpochSeen != state.cellEpoch() || core.epochs.isClosed());
     }
@@ -64,7 +59,7 @@ public final class HelloValidator {
         return leftNs > 0 && leftNs < Limits.RETRY_HELLO_NS ? leftNs : Limits.RETRY_HELLO_NS;
     }
 
-    /** Numbers that this state never issued: it went back (rule 2). */
+    /** Returns whether the peer saw a never-issued epoch or token: state regression (rule 2). */
     private boolean isAheadOfState(final long cellEpochSeen, final long highestTokenSeen) {
         final long newest =
                 CellIds.token(state.cellEpoch(), state.cell.get(CellTable.TOKEN_COUNTER));

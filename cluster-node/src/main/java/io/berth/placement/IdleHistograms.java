@@ -5,23 +5,20 @@ import static io.berth.placement.state.RecordTable.NONE;
 import io.berth.placement.state.HistogramTable;
 
 /**
- * Histograms of the idle times of functions and the windows that follow from them, as the hybrid
- * histogram policy has them (Shahrad et al., "Serverless in the Wild: Characterizing and Optimizing
- * the Serverless Workload at a Large Cloud Provider", USENIX ATC 2020): 240 bins of a minute; the
- * head is the 5th percentile, rounded down to its bin, the tail the 99th, rounded up, each with a
- * margin of 10 %; a histogram is representative where the coefficient of variation of its bins is
- * at least 2.
+ * Keeps idle-time histograms and derives keep-alive windows, after Shahrad et al. ("Serverless in
+ * the Wild: Characterizing and Optimizing the Serverless Workload at a Large Cloud Provider",
+ * USENIX ATC 2020). There are 240 one-minute bins. The head is the 5th percentile, rounded down,
+ * and the tail the 99th, rounded up, each with a 10 % margin. A histogram is representative if the
+ * coefficient of variation of its bins is at least 2.
  *
- * <p>Different here: a histogram belongs to a function, not to an application of many; it must hold
- * at least {@value #MIN_IDLE_TIMES} idle times, since a single one already varies enough to pass
- * the test; where more are out of bounds than in, the paper predicts the next one by a time series
- * (ARIMA), which is left out: such a function has the fixed keep-alive; and counts have 16 bits,
- * all of which are halved where one would not fit.
+ * <p>Unlike the paper, histograms are per function and need {@value #MIN_IDLE_TIMES} samples. A
+ * function with mostly out-of-range idle times gets the fixed keep-alive instead of an ARIMA
+ * prediction. Counts have 16 bits and are all halved on overflow.
  */
 final class IdleHistograms {
     static final long BIN_NS = 60_000_000_000L;
 
-    /** Fewer say nothing yet. */
+    /** Minimum number of samples for a representative histogram. */
     static final int MIN_IDLE_TIMES = 5;
 
     private static final int HEAD_PERCENT = 5;
@@ -29,7 +26,7 @@ final class IdleHistograms {
     private static final int HUNDRED = 100;
     private static final int MARGIN_PARTS = 10;
 
-    /** Least variance of the bins over the square of their mean: a coefficient of 2. */
+    /** Minimum squared coefficient of variation of a representative histogram's bins. */
     private static final int MIN_VARIATION_SQUARED = 4;
 
     private static final int HEAD_BITS = 8;
@@ -41,7 +38,7 @@ final class IdleHistograms {
         this.table = table;
     }
 
-    /** Counts an idle time, and finds the windows anew. */
+    /** Records an idle time and recomputes the windows. */
     void add(final int histogram, final long idleNs) {
         final long bin = idleNs / BIN_NS;
         if (bin < HistogramTable.BINS.length) {
@@ -98,25 +95,18 @@ final class IdleHistograms {
         return isRepresentative ? (tail + 1) << HEAD_BITS | head : 0;
     }
 
-    /**
-     * @return whether the windows say anything.
-     */
+    /** Returns whether the histogram exists and predicts idle times well enough to be used. */
     boolean isRepresentative(final int histogram) {
         return histogram != NONE && table.get(histogram, HistogramTable.WINDOWS) != 0;
     }
 
-    /**
-     * @return after so long without an invocation one may come: the head less its margin; 0: at any
-     *     time.
-     */
+    /** Returns the shortest expected idle time: the head minus its margin, possibly 0. */
     long headNs(final int histogram) {
         final long head = table.get(histogram, HistogramTable.WINDOWS) & HEAD_MASK;
         return head * BIN_NS / MARGIN_PARTS * (MARGIN_PARTS - 1);
     }
 
-    /**
-     * @return after so long without an invocation none is expected: the tail and its margin.
-     */
+    /** Returns the longest expected idle time: the tail plus its margin. */
     long tailNs(final int histogram) {
         final long tail = table.get(histogram, HistogramTable.WINDOWS) >> HEAD_BITS;
         return tail * BIN_NS / MARGIN_PARTS * (MARGIN_PARTS + 1);

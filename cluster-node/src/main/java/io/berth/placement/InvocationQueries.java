@@ -18,11 +18,11 @@ import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxState;
 
-/** What operators ask about open invocations, and their cancel. */
+/** Lets operators list, describe and cancel open invocations. */
 public final class InvocationQueries {
     static final int INVOCATION_FIXED_BYTES = 87;
 
-    /** Cursors from here on are of slots whose holder was told LOST, by sandbox and number. */
+    /** First cursor value for slots whose invocation was reported LOST (by sandbox and slot). */
     private static final long LOST_SLOTS = 1L << 30;
 
     private final PlacementCore core;
@@ -46,10 +46,7 @@ public final class InvocationQueries {
         core.operators.send(page, sessionId, correlationId);
     }
 
-    /**
-     * Does what a Cancel of its client would: what waits ends at once, for what is placed the
-     * worker's word decides (rule 21). Also where no answer is owed any more.
-     */
+    /** Cancels an invocation as its client would (rule 21), even if the client has detached. */
     public void cancel(final long sessionId, final long correlationId, final long invocationId) {
         final int invocation = find(invocationId);
         if (invocation != NONE) {
@@ -63,7 +60,9 @@ public final class InvocationQueries {
                 reasonOf(invocation));
     }
 
-    /** Open invocations, then slots that are still counted though their holder was told LOST. */
+    /**
+     * Lists open invocations, then slots still held although their invocation was reported LOST.
+     */
     public void list(final long sessionId, final long correlationId, final long cursor) {
         if (hasLostSlots() && cursor >= LOST_SLOTS && cursor != Operators.NO_MORE) {
             listLostSlots(sessionId, correlationId, cursor - LOST_SLOTS);
@@ -113,7 +112,7 @@ public final class InvocationQueries {
         core.operators.send(page, sessionId, correlationId);
     }
 
-    /** A slot without an invocation: its token says which run holds it, and the rest until when. */
+    /** Describes a held slot whose invocation was reported LOST: its token and remaining time. */
     private InvocationDescription describeLost(final int slot) {
         final int sandbox = Slots.sandboxOf(slot);
         final int function = state.sandboxes.get(sandbox, SandboxTable.FUNCTION);

@@ -25,9 +25,9 @@ import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.PayloadLimits;
 
-/** The life of an invocation: QUEUED, PLACED, one end. */
+/** Drives the life cycle of an invocation: QUEUED, PLACED, then exactly one final state. */
 final class Invocations {
-    /** Without mayWait a call waits so long for what bookings hold. */
+    /** How long a call without mayWait waits for a booking to be recalled. */
     private static final long BRIEF_WAIT_NS = 50_000_000L;
 
     private final PlacementCore core;
@@ -42,16 +42,14 @@ final class Invocations {
         this.functions = state.functions;
     }
 
-    /**
-     * @return a new invocation that is in no queue yet; the table has room.
-     */
+    /** Creates an invocation without queueing it. The table must not be full. */
     int create(final int client, final int slot, final int function, final Invoke request) {
         final int invocation = table.allocate();
         table.set(invocation, InvocationTable.CLIENT, client);
         table.set(invocation, InvocationTable.REQUEST_SLOT, slot);
         table.set(invocation, InvocationTable.FUNCTION, function);
         table.set(invocation, InvocationTable.QUEUED_AT_NS, state.nowNs());
-        // Also of what is granted at once: it may come back, and no two have the same place.
+        // Even an immediately granted call needs a unique number, as it may be queued later.
         table.set(invocation, InvocationTable.ARRIVAL_NUMBER, nextArrival());
         table.set(invocation, InvocationTable.DEADLINE_AT_NS, state.nowNs() + request.deadlineNs);
         table.set(invocation, InvocationTable.PAYLOAD_LENGTH, request.payloadLength);
@@ -72,7 +70,7 @@ final class Invocations {
         enterQueue(invocation);
     }
 
-    /** Back to the head of its class, for a newer token (rule 23). */
+    /** Requeues the invocation at the head of its priority class, to get a new token (rule 23). */
     private void enqueueFirst(final int invocation) {
         final int function = table.get(invocation, InvocationTable.FUNCTION);
         core.bookings.over(invocation);
@@ -132,10 +130,7 @@ final class Invocations {
         state.cell.add(CellTable.QUEUED, by);
     }
 
-    /**
-     * The one place where a slot is granted: token, slot, counts and both deadlines in the same
-     * entry.
-     */
+    /** Grants a slot and issues its token. Every grant goes through this method. */
     void grant(final int invocation, final int sandbox, final PlacementKind kind) {
         core.steps.take(1);
         if (table.get(invocation, InvocationTable.STATE) == QUEUED) {
@@ -184,7 +179,7 @@ final class Invocations {
         }
     }
 
-    /** The worker refused or revoked the token: the slot is free already. */
+    /** Requeues or finishes an invocation whose token the worker refused or revoked. */
     void returned(final int invocation) {
         final int function = table.get(invocation, InvocationTable.FUNCTION);
         final boolean isDetached = table.get(invocation, InvocationTable.CLIENT) == NONE;
@@ -201,10 +196,7 @@ final class Invocations {
         }
     }
 
-    /**
-     * The caller wants it ended: at once from the queue, by the worker's word where it is placed
-     * (rule 21).
-     */
+    /** Cancels the invocation: immediately if queued, through its worker if placed (rule 21). */
     void cancel(final int invocation) {
         if (table.get(invocation, InvocationTable.STATE) == QUEUED) {
             finish(invocation, InvocationState.CANCELLED, 0);
@@ -218,17 +210,15 @@ final class Invocations {
         }
     }
 
-    /**
-     * @return whether the caller has cancelled the placement, and its worker was told.
-     */
+    /** Returns whether the placement was cancelled and its worker was sent the cancellation. */
     boolean isCancelled(final int invocation) {
         return table.get(invocation, InvocationTable.CANCELLING) == CANCEL_SENT;
     }
 
     /**
-     * The run that goes on under a booking may take as long as it is allowed to, but no longer.
+     * Sets the deadline by which a booking must end, or else its sandbox is stopped.
      *
-     * @param turnNs before that others may begin.
+     * @param turnNs additional time during which further runs may still start.
      */
     void stopUnlessEnded(final int invocation, final long turnNs) {
         final int sandbox = table.get(invocation, InvocationTable.SANDBOX);
@@ -241,14 +231,14 @@ final class Invocations {
                         + state.settings.timeoutMarginNs());
     }
 
-    /** So long after a revoke a run may begin whose payload was on its way (rule 42). */
+    /** Returns how long after a revoke a run may still start, its payload in transit (rule 42). */
     long transferNs(final long payloadLength) {
         return payloadLength > PayloadLimits.INLINE && state.level.isAtLeast(2)
                 ? PayloadLimits.LONGEST_TRANSFER_NS
                 : 0;
     }
 
-    /** The caller gives a placement back: revoked unless it has begun. */
+    /** Handles a caller giving up a placement: revokes it unless its run has started. */
     void release(final int invocation) {
         if (table.get(invocation, InvocationTable.CANCELLING) == 0) {
             table.set(invocation, InvocationTable.CANCELLING, WANTED_ENDED);
@@ -256,7 +246,7 @@ final class Invocations {
         revoke(invocation);
     }
 
-    /** No answer is owed any more. */
+    /** Detaches the invocation from its client, which then gets no response. */
     void detach(final int invocation) {
         if (table.get(invocation, InvocationTable.STATE) == QUEUED) {
             core.recalls.withdraw(invocation);
@@ -271,7 +261,7 @@ final class Invocations {
         }
     }
 
-    /** Its worker begins no run under the token from here on. */
+    /** Tells the worker to start no further run under the invocation's token. */
     void revoke(final int invocation) {
         if (table.get(invocation, InvocationTable.REVOKING) == 0) {
             core.recalls.close(invocation);
@@ -324,7 +314,7 @@ final class Invocations {
         core.shared.retire(table.get(invocation, InvocationTable.SANDBOX));
     }
 
-    /** Without mayWait it waits only as long as the workers of recalled bookings may take. */
+    /** Limits the wait of a call without mayWait to the time that a recall may take. */
     void waitBriefly(final int invocation) {
         final long untilNs = state.nowNs() + BRIEF_WAIT_NS;
         if (untilNs < table.get(invocation, InvocationTable.DEADLINE_AT_NS)) {
@@ -333,7 +323,7 @@ final class Invocations {
         }
     }
 
-    /** No booking has ended for it: it is answered as if there were none. */
+    /** Handles a brief wait in which no booking ended: decides as if no bookings existed. */
     private void waitedBriefly(final int invocation) {
         final int function = table.get(invocation, InvocationTable.FUNCTION);
         final RejectReason limit = core.limits.blocking(function);
@@ -363,10 +353,10 @@ final class Invocations {
         }
     }
 
-    /** Its deadline has passed. */
+    /** Rejects an invocation whose deadline has passed. */
     void rejectLate(final int invocation) {
         final int function = table.get(invocation, InvocationTable.FUNCTION);
-        // A function that hangs in its start has nearly always one that is starting.
+        // Ignore starting sandboxes: a function that hangs on start nearly always has one.
         final int starting =
                 state.level.isAtLeast(2) ? 0 : functions.get(function, FunctionTable.STARTING);
         final boolean isStartFailing =
@@ -386,7 +376,7 @@ final class Invocations {
         }
     }
 
-    /** No sandbox of its function will start: to come back is of no use. */
+    /** Rejects an invocation whose function cannot start, without suggesting a retry. */
     void rejectUnstartable(final int invocation) {
         rejectFor(invocation, RejectReason.START_FAILED, 0, RejectReason.START_FAILED);
     }
@@ -410,13 +400,13 @@ final class Invocations {
         reject(invocation, reason, retryAfterNs, 0, 0, 0, RejectReason.NONE);
     }
 
-    /** Its function was deleted. */
+    /** Rejects an invocation whose function was deleted. */
     void rejectDeleted(final int invocation) {
         final long functionId = state.functionId(table.get(invocation, InvocationTable.FUNCTION));
         reject(invocation, RejectReason.UNKNOWN_FUNCTION, 0, functionId, 0, 0, RejectReason.NONE);
     }
 
-    /** Rejected for a concurrency limit, with whose it is, its use and what it allows. */
+    /** Rejects an invocation for a concurrency limit, giving the limit's owner, usage and size. */
     void rejectAtLimit(final int invocation, final RejectReason limit, final long retryAfterNs) {
         final int function = table.get(invocation, InvocationTable.FUNCTION);
         reject(
@@ -429,7 +419,7 @@ final class Invocations {
                 RejectReason.NONE);
     }
 
-    /** Ends a waiting invocation with everything that a rejection can tell. */
+    /** Rejects a waiting invocation with full details. */
     void reject(
             final int invocation,
             final RejectReason reason,
@@ -453,9 +443,7 @@ final class Invocations {
         close(invocation);
     }
 
-    /**
-     * @param token the token under which a run began or may have begun, 0 where none did.
-     */
+    /** Finishes an invocation. {@code token} is 0 if its run certainly never started. */
     void finish(final int invocation, final InvocationState end, final long token) {
         final int client = table.get(invocation, InvocationTable.CLIENT);
         final CellTable cell = state.cell;
@@ -480,14 +468,14 @@ final class Invocations {
         close(invocation);
     }
 
-    /** The holder of a slot, if there is one, is told that nothing is known of its run. */
+    /** Finishes a slot's invocation as LOST. Does nothing if {@code holder} is -1. */
     void lose(final int holder) {
         if (holder != NONE) {
             finish(holder, InvocationState.LOST, table.get(holder, InvocationTable.TOKEN));
         }
     }
 
-    /** A booking is over. Its runs are counted as its worker tells of them. */
+    /** Finishes a booking. Its runs are counted separately, from the worker's reports. */
     void finishBooking(final int invocation, final InvocationState end, final long lastRun) {
         final int client = table.get(invocation, InvocationTable.CLIENT);
         if (client != NONE) {

@@ -12,31 +12,24 @@ import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.StartCause;
 
 /**
- * How long idle sandboxes are kept, by the policy in force:
+ * Decides how long idle sandboxes are kept. Provisioned sandboxes are always kept.
  *
  * <ul>
- *   <li>FIXED: for the keep-alive of the function.
- *   <li>HISTOGRAM: by the idle times of the function ({@link IdleHistograms}), for its last
- *       sandbox: where they say that none comes soon, it is stopped at once and one is started
- *       ahead, its average start-up time before the head of the histogram; it is kept until the
- *       tail. The others are there for runs at the same time, of which idle times say nothing:
- *       FIXED, as without a representative histogram.
+ *   <li>FIXED: for the function's keep-alive.
+ *   <li>HISTOGRAM: a function's last sandbox is kept until the tail of {@link IdleHistograms}. If
+ *       no call is expected soon, it is stopped and another is prewarmed in time for the head.
+ *       Other sandboxes, and functions without a representative histogram, use FIXED.
  *   <li>GREEDY_DUAL: until memory is short ({@link Eviction}).
  * </ul>
  *
- * <p>What provisioned concurrency holds is kept in any case. An idle time of a function runs from
- * when nothing of it is in flight to the arrival of the invocation that is granted next.
- *
- * <p>A change of the policy or of a keep-alive reaches what is idle already when it is tried again,
- * which is at its former time, and at the latest after the function's keep-alive or {@value
- * #NEXT_CHECK_NS} ns, whichever is longer.
+ * <p>An idle time lasts from when a function has no call in flight until the next call arrives. A
+ * changed policy or keep-alive reaches an idle sandbox at its next check, at the latest after the
+ * longer of the keep-alive and {@value #NEXT_CHECK_NS} ns.
  */
 final class KeepAlive {
     static final long NEXT_CHECK_NS = 60_000_000_000L;
 
-    /**
-     * Until the end of its window, a start ahead that found no capacity is tried again after this.
-     */
+    /** Retry delay for a prewarming start that found no capacity. */
     private static final long RETRY_NS = 1_000_000_000L;
 
     private final PlacementCore core;
@@ -57,9 +50,7 @@ final class KeepAlive {
         return state.policy.keepAlive() == policy;
     }
 
-    /**
-     * @return whether the function's histogram decides about its sandboxes.
-     */
+    /** Returns whether the function's histogram determines its keep-alive. */
     private boolean isByHistogram(final int function) {
         return isBy(KeepAlivePolicy.HISTOGRAM)
                 && histograms.isRepresentative(functions.get(function, FunctionTable.HISTOGRAM));
@@ -67,7 +58,7 @@ final class KeepAlive {
 
     // ---- invocations
 
-    /** A slot is about to be granted: the end of an idle time if none is in flight. */
+    /** Records the function's idle time if this grant ends an idle period. */
     void beforeGrant(final int function, final int invocation) {
         if (functions.get(function, FunctionTable.IN_FLIGHT) > 0) {
             return;
@@ -84,10 +75,7 @@ final class KeepAlive {
         }
     }
 
-    /**
-     * Runs ended under a booking. The idle times between them are below a second: where nothing
-     * else of the function is in flight, one counts for all that are told at once.
-     */
+    /** Records one zero idle time for a batch of booked runs, if no other call is in flight. */
     void ranUnderBooking(final int function) {
         if (isBy(KeepAlivePolicy.HISTOGRAM)
                 && functions.get(function, FunctionTable.IN_FLIGHT) == 1) {
@@ -109,14 +97,14 @@ final class KeepAlive {
         return functions.get(function, FunctionTable.HISTOGRAM);
     }
 
-    /** A slot was given back. */
+    /** Starts an idle period if the function has just released its last slot. */
     void afterRelease(final int function) {
         if (functions.get(function, FunctionTable.IN_FLIGHT) == 0) {
             functions.set(function, FunctionTable.IDLE_SINCE_NS, state.nowNs());
         }
     }
 
-    /** The record of the function is about to be freed. */
+    /** Frees the function's histogram before its record is freed. */
     void forget(final int function) {
         if (functions.get(function, FunctionTable.HISTOGRAM) != NONE) {
             state.histograms.free(functions.get(function, FunctionTable.HISTOGRAM));
@@ -127,9 +115,8 @@ final class KeepAlive {
     // ---- idle sandboxes
 
     /**
-     * @return whether the sandbox, idle or just done with its run, is not to be kept now, because
-     *     it is the last of its function and the next invocation is far away; then the start ahead
-     *     is set.
+     * Returns whether to stop a function's last sandbox because no call is expected soon. If so,
+     * schedules a prewarming start.
      */
     boolean stopsUntilExpected(final int sandbox) {
         final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
@@ -148,20 +135,14 @@ final class KeepAlive {
         return true;
     }
 
-    /**
-     * @return when a start has to begin to be done at the head; not after the last end where there
-     *     is no head.
-     */
+    /** Returns when a prewarming start must begin to be ready at the histogram's head. */
     private long aheadAtNs(final int function) {
         return functions.get(function, FunctionTable.IDLE_SINCE_NS)
                 + histograms.headNs(functions.get(function, FunctionTable.HISTOGRAM))
                 - functions.get(function, FunctionTable.AVERAGE_START_NS);
     }
 
-    /**
-     * @return whether nothing of the function runs or waits, and it has no other sandbox that is
-     *     idle or starting.
-     */
+    /** Returns whether the function has no calls and no other idle or starting sandbox. */
     private boolean isLast(final int sandbox) {
         final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
         final int itself = sandboxes.get(sandbox, SandboxTable.STATE) == SandboxTable.IDLE ? 1 : 0;
@@ -173,14 +154,12 @@ final class KeepAlive {
                 && functions.get(function, FunctionTable.IDLE_SINCE_NS) != FunctionTable.NEVER_IDLE;
     }
 
-    /**
-     * @return whether the time of the idle sandbox is over.
-     */
+    /** Returns whether the idle sandbox should be stopped now. */
     boolean isOver(final int sandbox) {
         return stopsUntilExpected(sandbox) || untilNs(sandbox) <= state.nowNs();
     }
 
-    /** Until when the idle sandbox is kept; {@link Long#MAX_VALUE}: without an end. */
+    /** Returns the time until which the idle sandbox is kept, or {@link Long#MAX_VALUE}. */
     private long untilNs(final int sandbox) {
         final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
         if (!core.sandboxes.isStale(sandbox)) {
@@ -199,10 +178,7 @@ final class KeepAlive {
                 + functions.get(function, FunctionTable.KEEP_ALIVE_NS);
     }
 
-    /**
-     * @return when the idle sandbox is to be tried again: at the end of its time, or earlier, since
-     *     the policy may change.
-     */
+    /** Returns when to check the idle sandbox again: at expiry, or earlier for policy changes. */
     long nextCheckNs(final int sandbox) {
         final long keepAliveNs =
                 functions.get(
@@ -213,9 +189,9 @@ final class KeepAlive {
         return untilNs < againNs ? untilNs : againNs;
     }
 
-    // ---- starts ahead
+    // ---- prewarming
 
-    /** The function's timer: starts a sandbox ahead where it is time and nothing of it is there. */
+    /** Prewarms a sandbox if the start is due and the function has no sandbox. */
     void onFunctionTimer(final int function) {
         final long atNs = functions.get(function, FunctionTable.PREWARM_AT_NS);
         if (atNs == 0) {
@@ -240,7 +216,7 @@ final class KeepAlive {
         startAheadLater(function);
     }
 
-    /** A start failed or hung: one that was ahead is tried again, once the function may start. */
+    /** Schedules another prewarming start after a start failed or hung, if one is still due. */
     void startFailed(final int function) {
         if (functions.isLive(function)
                 && isMissing(function)

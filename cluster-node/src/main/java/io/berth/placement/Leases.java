@@ -9,17 +9,17 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
- * Leases that an operator has raised (rule 51). Each is granted for one message of one worker,
- * which is not dead before it is over. So a lowered lease needs nobody's confirmation, and a worker
- * that knows no long ones keeps lease and graces of the settings.
+ * Grants worker leases that an operator has lengthened (rule 51). Each long lease is granted for
+ * one message of one worker, which is not declared dead before the lease expires. Shortening the
+ * lease therefore needs no confirmation. Older workers keep the configured lease and graces.
  */
 public final class Leases {
     private static final long LONGEST_NS = 30_000_000_000L;
 
-    /** A busy worker gets a long lease no more often than this. */
+    /** Minimum interval between two long leases for one worker. */
     private static final long RENEW_NS = 250_000_000L;
 
-    /** One part in so many is added to the grace for a slow clock; rule 24 allows for 1 %. */
+    /** The grace grows by 1/64 of the extension to cover slow clocks; rule 24 assumes 1 %. */
     private static final int SLOW_CLOCK = 64;
 
     private final PlacementCore core;
@@ -48,7 +48,7 @@ public final class Leases {
         return RejectReason.NONE;
     }
 
-    /** Null below feature level 2. */
+    /** Returns the lease and payload settings for operators, or null below feature level 2. */
     Preface.OfPolicy describe() {
         return state.level.isAtLeast(2)
                 ? new Preface.OfPolicy(
@@ -56,7 +56,7 @@ public final class Leases {
                 : null;
     }
 
-    /** The message with this number has been acknowledged. */
+    /** Grants a long lease, if one is due, for the acknowledged message with this number. */
     void renew(final int worker, final long pulseNumber) {
         if (extraNs() == 0 || workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 0) {
             return;
@@ -70,7 +70,7 @@ public final class Leases {
         }
     }
 
-    /** After this a lease that is granted now is surely over. */
+    /** Returns the time after which a lease granted now has certainly expired. */
     long shortGraceNs() {
         return state.settings.workerShortGraceNs() + extraNs() + extraNs() / SLOW_CLOCK;
     }

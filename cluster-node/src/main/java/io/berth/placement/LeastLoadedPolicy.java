@@ -2,10 +2,7 @@ package io.berth.placement;
 
 import io.berth.placement.state.SplitMix64;
 
-/**
- * Takes the worker with the most free memory of all that fit, the first candidate of equals; in the
- * zone that is asked for where one fits there.
- */
+/** Picks the fitting worker with the most free memory, in the requested zone if possible. */
 final class LeastLoadedPolicy implements ColdPlacementPolicy {
     @Override
     public int choose(final Fleet fleet, final SplitMix64 random) {

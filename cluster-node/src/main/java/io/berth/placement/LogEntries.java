@@ -3,7 +3,7 @@ package io.berth.placement;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.StateDigest;
 
-/** What every log entry begins and ends with: the digest, cluster time, due deadlines, sweeps. */
+/** Does the work around every log entry: digest, cluster time, due deadlines and sweeps. */
 public final class LogEntries {
     public final PlacementCore core;
     public final StateDigest digest;
@@ -17,16 +17,12 @@ public final class LogEntries {
         this.digest = digest;
     }
 
-    /**
-     * @return entries opened so far.
-     */
+    /** Returns the number of log entries opened so far. */
     public long count() {
         return count;
     }
 
-    /**
-     * @return rolling digest before the newest entry.
-     */
+    /** Returns the rolling digest as it was before the newest entry. */
     public long digestBefore() {
         return digestBefore;
     }
@@ -45,11 +41,7 @@ public final class LogEntries {
         core.steps.open(StepBudget.COMMAND);
     }
 
-    /**
-     * Opens an entry, moves cluster time (rule 7) and runs what is due.
-     *
-     * @return the digest, for what the entry says.
-     */
+    /** Opens an entry, advances cluster time (rule 7), runs due work and returns the digest. */
     public StateDigest begin(final int kind, final long timestampNs) {
         open(kind);
         digest.add(timestampNs);
@@ -64,14 +56,14 @@ public final class LogEntries {
         return digest;
     }
 
-    /** Opens an entry that is left out: nothing is run but time, and the timer is armed anew. */
+    /** Opens a skipped entry, which only advances cluster time. */
     void openSkipped(final int kind, final long timestampNs, final long logPosition) {
         open(kind);
         digest.add(timestampNs).add(logPosition);
         state.time.advance(timestampNs);
     }
 
-    /** The entry may have been the very timer that the state waits for: it is armed again. */
+    /** Re-arms the timer after a skipped entry, which may have been the awaited timer event. */
     void endSkipped() {
         core.deadlines.disarm();
         if (state.isInitialised()) {

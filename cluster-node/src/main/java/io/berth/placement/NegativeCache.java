@@ -3,11 +3,10 @@ package io.berth.placement;
 import io.berth.placement.state.CapacityIndex;
 
 /**
- * Remembers for which labels nothing of a size fitted, so that a long queue of functions that wait
- * for a few labelled workers costs no search each. Holds only until capacity grows anywhere, and
- * within one entry: a search counts against the steps of its entry ({@link StepBudget}), so that a
- * copy that has loaded a snapshot in between has to make the very same ones. So it is no part of
- * the state.
+ * Caches failed worker searches by labels and size, so that a long queue does not repeat them.
+ * Results are valid until capacity grows, and only within one log entry: searches count against the
+ * {@link StepBudget}, so a node that loaded a snapshot must do the same searches. The cache is
+ * therefore not part of the state.
  */
 final class NegativeCache {
     private static final int ENTRIES = 16;
@@ -25,7 +24,7 @@ final class NegativeCache {
         java.util.Arrays.fill(growths, -1);
     }
 
-    /** A log entry begins: nothing is known. */
+    /** Clears the cache at the start of a log entry. */
     void forget() {
         era++;
     }
@@ -34,7 +33,7 @@ final class NegativeCache {
         return (int) (ofLabels * SPREAD >>> SHIFT);
     }
 
-    /** Nothing of this size fits with these labels while those zones are closed. */
+    /** Records that no worker fits these labels and this size while the given zones are closed. */
     void add(final long ofLabels, final int ofMb, final long closed, final CapacityIndex capacity) {
         final int at = entryOf(ofLabels);
         labels[at] = ofLabels;
@@ -44,9 +43,7 @@ final class NegativeCache {
         eras[at] = era;
     }
 
-    /**
-     * @return whether it is known that nothing fits; false says nothing.
-     */
+    /** Returns true if no worker is known to fit, and false on a cache miss. */
     boolean contains(
             final long ofLabels, final int ofMb, final long closed, final CapacityIndex capacity) {
         final int at = entryOf(ofLabels);

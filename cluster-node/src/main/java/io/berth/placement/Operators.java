@@ -32,9 +32,9 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 
-/** What operators ask: settings of the cell, functions, tenants, lists and counts. */
+/** Handles operator commands for cluster settings, functions, tenants, lists and status. */
 public final class Operators {
-    /** Cursor that says that there is no more. */
+    /** Cursor value that marks the last page. */
     public static final long NO_MORE = 0xFFFF_FFFFL;
 
     static final int PAGE_BYTES = 1024;
@@ -42,7 +42,7 @@ public final class Operators {
     static final int FUNCTION_FIXED_BYTES = 105;
     static final int WORKER_FIXED_BYTES = 74;
 
-    /** What feature level 3 adds to each worker of a page. */
+    /** Bytes that feature level 3 adds to each worker in a page. */
     static final int WORKER_CPU_BYTES = 19;
 
     static final int TENANT_FIXED_BYTES = 30;
@@ -58,7 +58,7 @@ public final class Operators {
         this.state = core.state;
     }
 
-    // ---- cell
+    // ---- cluster
 
     public void initialise(
             final long sessionId, final long correlationId, final CellSettings settings) {
@@ -81,7 +81,7 @@ public final class Operators {
         }
     }
 
-    /** Says what has come of a command. */
+    /** Sends the result of a command to the operator. */
     public void answer(
             final long sessionId,
             final long correlationId,
@@ -91,7 +91,6 @@ public final class Operators {
         core.output.send(new AdminResult(sessionId, correlationId, id, version, reason));
     }
 
-    /** Answers the request of an operator. */
     public void send(final OperatorMessage answer, final long sessionId, final long correlationId) {
         answer.sessionId = sessionId;
         answer.correlationId = correlationId;
@@ -165,7 +164,7 @@ public final class Operators {
                 function -> core.functionService.setPerSandbox(function, slots));
     }
 
-    /** Changes a setting that came with feature level 2, and answers. */
+    /** Validates and applies a function setting that needs feature level 2, then responds. */
     private void set(
             final long sessionId,
             final long correlationId,
@@ -306,7 +305,7 @@ public final class Operators {
         return state.isInitialised() ? RejectReason.NONE : RejectReason.NOT_INITIALISED;
     }
 
-    /** Takes into the page what fits of the table from the cursor on. */
+    /** Fills the page with as many records as fit, starting at the cursor. */
     static <T> void fill(
             final Page<T> page,
             final RecordTable table,

@@ -7,71 +7,58 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.SandboxKind;
 
 /**
- * What the replicated log can ask of the placement state machine: the messages of its peers, and
- * what the log says by itself.
+ * The inputs of the placement state machine: peer messages and events of the Raft log.
  *
- * <p>Every call is one log entry. {@code timestampNs} is the timestamp of the entry as the log has
- * it: it may step back or forth at a leader change, the state machine guards itself (rule 7). Every
- * argument is validated before anything changes; no call throws for any argument values. Single
- * threaded.
+ * <p>Each call applies one log entry. {@code timestampNs} is the entry's timestamp, which may jump
+ * either way at a leader change (rule 7). Arguments are validated before any state changes, and no
+ * argument value causes an exception. Not thread-safe.
  */
 public interface PlacementCommands {
-    // ---- the log itself
+    // ---- Raft log events
 
     /**
-     * The first entry of a leadership term; advances cluster time by nothing.
+     * Applies the first entry of a leadership term, without advancing cluster time.
      *
-     * @param restoredEpoch where the leader's node was started on a state restored from a backup:
-     *     the least cell epoch that was surely never used; else 0. Below it nothing is issued until
-     *     the epoch is raised.
-     * @param featureLevel what is decided by from here on, unless the cell is above it already; see
-     *     {@link FeatureLevel}.
+     * @param restoredEpoch after a restore from backup, the lowest cluster epoch that is certainly
+     *     unused; otherwise 0. No IDs are issued until the epoch is raised that far.
+     * @param featureLevel the {@link FeatureLevel} from now on, unless the current one is higher.
      */
     void newTerm(long timestampNs, long leadershipTermId, int restoredEpoch, int featureLevel);
 
-    /** The first entry of a leadership term of a new cell. */
+    /** Starts a leadership term at the newest feature level. */
     default void newTerm(
             final long timestampNs, final long leadershipTermId, final int restoredEpoch) {
         newTerm(timestampNs, leadershipTermId, restoredEpoch, FeatureLevel.NEWEST);
     }
 
-    /** The first entry of a leadership term, led by a node whose state was not restored. */
+    /** Starts a leadership term whose leader was not restored from a backup. */
     default void newTerm(final long timestampNs, final long leadershipTermId) {
         newTerm(timestampNs, leadershipTermId, 0);
     }
 
-    /**
-     * The cluster session is gone; ignored and counted unless it is the current session of a client
-     * or worker.
-     */
+    /** Handles a closed session. A session that no client or worker currently uses is ignored. */
     void sessionClosed(long timestampNs, long sessionId);
 
     /** A cluster timer fired; a stale, early or unknown id is harmless (rule 8). */
     void timerFired(long timestampNs, long timerId);
 
-    /**
-     * An entry that did not decode, or a template that is not known: counted, digested, not
-     * answered.
-     */
+    /** Counts and digests an entry that cannot be decoded, without responding. */
     void undecodable(long timestampNs, long sessionId, int templateId);
 
-    /** A message for the nodes themselves: nothing of it is in the state. */
+    /**
+     * Digests a message addressed to the nodes themselves; its content does not enter the state.
+     */
     void nodeMessage(long timestampNs, long sessionId, int templateId);
 
-    // ---- entries left out (rule 32)
+    // ---- skipped entries (rule 32)
 
     /**
-     * An entry that the operator has left out: counted, digested with its position, and time moves;
-     * what is due is run by the entry after it.
-     *
-     * @param logPosition where the entry ends in the log, in bytes.
+     * Counts and digests an entry that the operator chose to skip, and advances time. Due work runs
+     * in the next entry. {@code logPosition} is the entry's end, in bytes.
      */
     void entrySkipped(long timestampNs, long logPosition);
 
-    /**
-     * {@link #entrySkipped} of the first entry of a term: of it only the term itself is taken, that
-     * the state is a restored one, and the feature level.
-     */
+    /** Skips a term's first entry, applying only the term ID, restored epoch and feature level. */
     void newTermSkipped(
             long timestampNs,
             long logPosition,
@@ -79,24 +66,20 @@ public interface PlacementCommands {
             int restoredEpoch,
             int featureLevel);
 
-    /**
-     * {@link #entrySkipped} of an Invoke: a request that would have been new ends
-     * Rejected(INTERNAL) in its slot, so that its resends are answered and do not fail as it did.
-     */
+    /** Skips an Invoke. A new request is rejected as INTERNAL, so that resends get a response. */
     void invokeSkipped(long timestampNs, long logPosition, Invoke invoke);
 
     // ---- messages
 
-    /** What a client, worker or operator says in one message. */
+    /** Applies one message from a client, worker or operator. */
     void receive(long timestampNs, IngressMessage message);
 
     /**
-     * Settings of a function as an operator gives them. Durations in nanoseconds, memory in MB.
+     * A function's settings as given by an operator.
      *
-     * @param provisionedConcurrency sandboxes kept started, 0: none.
-     * @param scaleUpSize sandboxes that may be started in a period of the policy; 0: as the policy
-     *     says.
-     * @param labels that a worker must carry, separated by commas; empty: none.
+     * @param provisionedConcurrency number of sandboxes to keep started.
+     * @param scaleUpSize starts allowed per scale-up period, or 0 for the policy's default.
+     * @param labels comma-separated labels that a worker must have; may be empty.
      */
     record FunctionSettings(
             String tenant,
@@ -115,7 +98,7 @@ public interface PlacementCommands {
         /** Value of {@code reservedConcurrency} where none is reserved. */
         public static final long NONE_RESERVED = 0xFFFF_FFFFL;
 
-        /** Nothing provisioned, the cell's scale-up rate, no labels required. */
+        /** Creates settings without provisioned concurrency or labels, at the default scale-up. */
         public FunctionSettings(
                 final String tenant,
                 final String name,
@@ -144,9 +127,6 @@ public interface PlacementCommands {
         }
     }
 
-    /**
-     * @return whether the state is final for a caller.
-     */
     static boolean isFinal(final InvocationState state) {
         return state.value() >= InvocationState.COMPLETED.value()
                 && state.value() <= InvocationState.REJECTED.value();

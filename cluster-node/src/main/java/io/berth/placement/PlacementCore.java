@@ -4,9 +4,7 @@ import io.berth.placement.message.DigestingOutput;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.StateDigest;
 
-/**
- * The state and the collaborators that change it, wired once; each does one part of every command.
- */
+/** Holds the state and wires together the components that change it. */
 public final class PlacementCore {
     public final PlacementState state = new PlacementState();
     final PlacementOutput output;
@@ -103,9 +101,7 @@ public final class PlacementCore {
         hellos = new HelloValidator(this);
     }
 
-    /**
-     * @return whether work is left over for the next entry.
-     */
+    /** Returns whether unfinished work remains for the next log entry. */
     boolean hasWork() {
         return scheduler.hasWork()
                 || sweeps.hasWork()

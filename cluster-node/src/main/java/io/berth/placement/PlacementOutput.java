@@ -3,39 +3,27 @@ package io.berth.placement;
 import io.berth.placement.message.EgressMessage;
 
 /**
- * What the placement state machine says, on every node, to whoever is told. The leader's publisher
- * turns it into egress; nothing here returns anything, so no decision can depend on whether a
- * message left (rule 36).
- *
- * <p>Durations in nanoseconds. Implementations must not throw and must not call back into the state
- * machine.
+ * Receives the state machine's output on every node; only the leader transmits it. No method
+ * returns a value, so no decision can depend on whether a message was sent (rule 36).
+ * Implementations must neither throw nor call back into the state machine.
  */
 public interface PlacementOutput {
-    /**
-     * Arm the one cluster timer; {@code timerId} only grows; {@code delayNs} counts from the
-     * current entry.
-     */
+    /** Arms the single cluster timer, relative to the current entry. Timer IDs only increase. */
     void scheduleTimer(long timerId, long delayNs);
 
-    /**
-     * Ask the cluster to close a session whose peer was superseded; only if the container still
-     * lists it.
-     */
+    /** Closes a superseded session, if Aeron Cluster still has it open. */
     void closeSession(long sessionId);
 
-    /** A DigestMark was applied: every node publishes these with the log position. */
+    /** Reports the result of a DigestMark, which every node publishes with the log position. */
     void digestMarked(long entries, long rollingDigest, long structuralDigest);
 
-    /**
-     * A message to a client, worker or operator. Its object is filled again for the next one of its
-     * kind.
-     */
+    /** Sends a message to a client, worker or operator. The message object may be reused. */
     void send(EgressMessage message);
 
-    /** Why a sandbox of the function did not start; decides nothing. */
+    /** Reports why a sandbox of the function failed to start. Informational only. */
     default void startProblem(
             final long functionId, final int functionVersion, final String text) {}
 
-    /** An alias of the function leads elsewhere, or is gone; decides nothing. */
+    /** Reports that an alias of the function was changed or deleted. Informational only. */
     default void routesChanged(final long functionId) {}
 }

@@ -30,10 +30,10 @@ import io.berth.placement.view.TenantVisitor;
 import io.berth.placement.view.WorkerVisitor;
 
 /**
- * The heart: decides by the log alone which sandbox on which worker runs each invocation. Pure and
- * deterministic: the same entries make the same state and the same outputs on every node, and on a
- * copy loaded from a snapshot. Single threaded; no method throws for any argument values. Starts
- * without settings and refuses everything until an operator or a snapshot gives it some.
+ * The replicated state machine, which decides which sandbox on which worker runs each invocation.
+ * The same log entries produce the same state and output on every node, also after a snapshot is
+ * loaded. It rejects all requests until an operator or a snapshot supplies the cluster settings.
+ * Not thread-safe; no argument value causes an exception.
  */
 public final class PlacementStateMachine implements PlacementCommands, StateMachine {
     final PlacementCore core;
@@ -41,14 +41,11 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     private final LogEntries entries;
     private final PlacementState state;
 
-    /**
-     * @param output is told everything that is decided; it must not throw and not call back.
-     */
     public PlacementStateMachine(final PlacementOutput output) {
         this(output, SimulatedPolicies.NONE);
     }
 
-    /** For the day simulator only: with policies for comparison in place of the cell's. */
+    /** Creates a state machine with comparison policies, for the day simulator only. */
     public PlacementStateMachine(final PlacementOutput output, final SimulatedPolicies simulated) {
         core = new PlacementCore(output, digest, simulated);
         entries = new LogEntries(core, digest);
@@ -65,10 +62,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
         return digest.value();
     }
 
-    /**
-     * @return digest over all state that a decision can depend on (rule 37); costs a walk over the
-     *     state.
-     */
+    /** Returns a digest of all state that can affect decisions (rule 37). Walks the whole state. */
     public long structuralDigest() {
         return StructuralDigest.of(state);
     }
@@ -93,16 +87,11 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
         return state.level.inForce();
     }
 
-    /**
-     * @return cluster time in nanoseconds (rule 7).
-     */
     public long clusterTimeNs() {
         return state.nowNs();
     }
 
-    /**
-     * @return the settings of the cell, or null before they are set.
-     */
+    /** Returns the cluster settings, or null before initialisation. */
     public CellSettings settings() {
         return state.settings;
     }
@@ -172,57 +161,45 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
         return state;
     }
 
-    /**
-     * Calls the visitor for every slot that is held, counted ones on lost workers too, in the order
-     * of the indices.
-     */
+    /** Visits every held slot in index order, including slots on lost workers. */
     public void forEachHeldSlot(final HeldSlotVisitor visitor) {
         StateWalk.heldSlots(state, visitor);
     }
 
-    /** Calls the visitor for every open invocation in the order of the indices. */
+    /** Visits every open invocation in index order. */
     public void forEachInvocation(final InvocationVisitor visitor) {
         StateWalk.invocations(state, visitor);
     }
 
-    /** Calls the visitor for every sandbox in the order of the indices. */
+    /** Visits every sandbox in index order. */
     public void forEachSandbox(final SandboxVisitor visitor) {
         StateWalk.sandboxes(state, visitor);
     }
 
-    /** Calls the visitor for every worker in the order of the indices. */
+    /** Visits every worker in index order. */
     public void forEachWorker(final WorkerVisitor visitor) {
         StateWalk.workers(state, visitor);
     }
 
-    /** Shows the visitor the demand on every worker, and every function that waits for CPU. */
+    /** Visits the CPU demand of every worker, and every function that waits for CPU. */
     public void forEachLoad(final LoadVisitor visitor) {
         StateWalk.load(state, visitor);
     }
 
-    /**
-     * Recounts everything, see {@link StateInvariants}; for tests and simulations, between entries.
-     *
-     * @return null where all holds, else one line that says what does not.
-     */
+    /** Describes a violated {@link StateInvariants invariant}, or returns null. For tests. */
     public String brokenInvariant() {
         return StateInvariants.check(state);
     }
 
     /**
-     * Looks whether anything is left undone: after an entry and its sweeps no waiting invocation
-     * that is next could be served. Walks over all functions, so it is for tests and inspection.
-     *
-     * @return null where that holds or sweeps are under way, else a sentence that names a function
-     *     whose head could be served.
+     * Describes a function whose next queued call could be served now, or returns null if there is
+     * none or sweeps are in progress. Walks all functions, so use it only for tests and inspection.
      */
     public String unservedHead() {
         return new WorkConservation(core).check();
     }
 
-    /**
-     * @return whether work is left over for the next entry.
-     */
+    /** Returns whether unfinished work remains for the next log entry. */
     public boolean hasWork() {
         return core.hasWork();
     }
@@ -232,7 +209,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
         return core.state.isInitialised() && core.state.deadlines.earliest() <= core.state.nowNs();
     }
 
-    /** Calls the visitor for every tenant in the order of the indices. */
+    /** Visits every tenant in index order. */
     public void forEachTenant(final TenantVisitor visitor) {
         StateWalk.tenants(core, visitor);
     }
@@ -248,7 +225,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     @Override
     public SnapshotLoader loader() {
         if (entries.count() != 0 || initialised()) {
-            throw new SnapshotException("a snapshot is loaded into a fresh state machine only");
+            throw new SnapshotException("only a fresh state machine can load a snapshot");
         }
         return new StateSnapshotLoader(state) {
             @Override

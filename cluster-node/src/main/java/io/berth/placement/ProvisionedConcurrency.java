@@ -15,25 +15,21 @@ import io.berth.schemas.protocol.StartCause;
 import io.berth.schemas.protocol.WorkerState;
 
 /**
- * Provisioned concurrency: of each function as many sandboxes are kept started as it is provisioned
- * with. Counted are those of its current version that are STARTING, IDLE or BUSY on a worker that
- * is neither leaving nor dead; a disconnected worker's count until it is dead, so that a change of
- * the leader, which disconnects every worker, starts nothing. What is missing is started ahead by a
- * token bucket of the policy ({@link TokenBucket}), apart from the scale-up rate and from the
- * fairness between tenants, which is about what is waited for; it may free capacity as any start
- * does.
+ * Keeps each function's provisioned number of sandboxes started. A sandbox counts if it has the
+ * current revision, is STARTING, IDLE or BUSY, and its worker is neither draining nor dead.
+ * Disconnected workers count, so that a leader change starts nothing. Starts may evict, and are
+ * paced by their own {@link TokenBucket}, independently of scale-up rate and tenant fairness.
  *
- * <p>Functions that miss some are served in turn, a bounded number in each entry; where no worker
- * fits they wait in a second list until capacity comes free, and look again on their own each
- * second.
+ * <p>A bounded number of functions is served per log entry. A function for which no worker fits
+ * waits in a second list and retries when capacity is freed, or after a second.
  */
 final class ProvisionedConcurrency {
-    /** Values of a sandbox's column {@code kept}; 0: does not count. */
+    /** Values of a sandbox's KEPT column; 0 means that the sandbox does not count. */
     private static final int RUNNABLE = 1;
 
     private static final int STARTING = 2;
 
-    /** Values of a function's column {@code inProvision}; 0: in no list. */
+    /** Values of a function's IN_PROVISION column; 0 means that the function is in no list. */
     private static final int IN_WORK = 1;
 
     private static final int WAITS_FOR_CAPACITY = 2;
@@ -60,20 +56,16 @@ final class ProvisionedConcurrency {
         this.cell = state.cell;
     }
 
-    // ---- what is asked and had
+    // ---- queries
 
-    /**
-     * @return of what is asked for, how many are there or starting.
-     */
+    /** Returns how many of the provisioned sandboxes are started or starting. */
     int allocated(final int function) {
         final int wanted = functions.get(function, FunctionTable.PROVISIONED);
         final int kept = functions.get(function, FunctionTable.KEPT);
         return kept < wanted ? kept : wanted;
     }
 
-    /**
-     * @return of what is asked for, how many have started.
-     */
+    /** Returns how many of the provisioned sandboxes have finished starting. */
     int available(final int function) {
         final int wanted = functions.get(function, FunctionTable.PROVISIONED);
         final int ready =
@@ -82,19 +74,13 @@ final class ProvisionedConcurrency {
         return ready < wanted ? ready : wanted;
     }
 
-    /**
-     * @return whether all that is asked for is available, so that what is idle on a worker that is
-     *     being drained may go.
-     */
+    /** Returns whether all provisioned sandboxes are ready, so those being drained may stop. */
     boolean isComplete(final int function) {
         return functions.get(function, FunctionTable.DELETED) == 1
                 || available(function) >= functions.get(function, FunctionTable.PROVISIONED);
     }
 
-    /**
-     * @return whether the sandbox is one that keep-alive and eviction must leave: it counts, and
-     *     its function has no more than it is provisioned with.
-     */
+    /** Returns whether provisioned concurrency protects the sandbox from expiry and eviction. */
     boolean isHeld(final int sandbox) {
         final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
         return functions.get(function, FunctionTable.PROVISIONED) > 0
@@ -104,10 +90,7 @@ final class ProvisionedConcurrency {
                 && !core.sandboxes.isStale(sandbox);
     }
 
-    /**
-     * @return whether it may be one that must be left: what has gone with a worker is being taken
-     *     out of the counts, a bounded number in each entry.
-     */
+    /** Like {@link #isHeld}, but errs towards true while sweeps are still correcting the counts. */
     boolean mayBeHeld(final int sandbox) {
         return isHeld(sandbox)
                 || (state.fleet.hasRecounts()
@@ -119,7 +102,7 @@ final class ProvisionedConcurrency {
                         && !core.sandboxes.isStale(sandbox));
     }
 
-    /** A slot is about to be granted: beyond what is provisioned it is a spill-over. */
+    /** Counts a spill-over if the next slot exceeds the provisioned concurrency. */
     void beforeGrant(final int function) {
         final int wanted = functions.get(function, FunctionTable.PROVISIONED);
         if (wanted > 0
@@ -139,12 +122,12 @@ final class ProvisionedConcurrency {
 
     // ---- counts
 
-    /** Takes in what has changed about the sandbox or its worker. */
+    /** Updates the counts after the sandbox or its worker has changed. */
     void recount(final int sandbox) {
         count(sandbox, countOf(sandbox));
     }
 
-    /** The sandbox is gone. */
+    /** Removes the sandbox from the counts. */
     void discount(final int sandbox) {
         count(sandbox, 0);
     }
@@ -178,7 +161,7 @@ final class ProvisionedConcurrency {
         }
         sandboxes.set(sandbox, SandboxTable.KEPT, now);
         if (core.sandboxes.isFormer(sandbox)) {
-            // The counts of a new version began at none.
+            // The counts were reset for the new revision and exclude this sandbox.
             return;
         }
         final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
@@ -205,7 +188,7 @@ final class ProvisionedConcurrency {
         }
     }
 
-    /** So many more are held no longer: the least recently used have a worth again. */
+    /** Makes the {@code count} least recently used sandboxes evictable again. */
     private void release(final int function, final int count) {
         int idle = state.pool.last(function);
         for (int i = 0; i < count && i < MAX_REAPPRAISED && idle != NONE; i++) {
@@ -219,7 +202,7 @@ final class ProvisionedConcurrency {
 
     // ---- settings
 
-    /** A new function begins with a full bucket. */
+    /** Gives a new function a full token bucket. */
     void fill(final int function) {
         functions.set(
                 function,
@@ -228,13 +211,13 @@ final class ProvisionedConcurrency {
         functions.set(function, FunctionTable.PROVISION_AT_NS, state.nowNs());
     }
 
-    /** What runs is of an older version now: none of it counts. */
+    /** Resets the counts, because existing sandboxes now belong to an earlier revision. */
     void newVersion(final int function) {
         functions.set(function, FunctionTable.KEPT, 0);
         functions.set(function, FunctionTable.KEPT_STARTING, 0);
     }
 
-    /** The settings of the function were taken in. */
+    /** Releases surplus sandboxes or schedules starts after the function's settings changed. */
     void changed(final int function) {
         final int surplus =
                 functions.get(function, FunctionTable.KEPT)
@@ -251,11 +234,7 @@ final class ProvisionedConcurrency {
         leaveLists(function);
     }
 
-    /**
-     * A policy takes the place of the one in force: what a bucket has by the old rate it keeps, in
-     * whole tokens, and whoever misses sandboxes is tried again. One pass over the functions, as it
-     * is one operator's command.
-     */
+    /** Converts every function's whole tokens to a new policy's rate and retries missing starts. */
     void beforePolicy(final PolicySettings policy) {
         if (policy.provisionSize() == state.policy.provisionSize()
                 && policy.provisionPeriodNs() == state.policy.provisionPeriodNs()) {
@@ -285,9 +264,9 @@ final class ProvisionedConcurrency {
                 state.policy.provisionPeriodNs());
     }
 
-    // ---- starts ahead
+    // ---- provisioning starts
 
-    /** Lists the function to be served where it misses some, and only there. */
+    /** Puts the function on the work list if it lacks sandboxes, and otherwise takes it off. */
     void relist(final int function) {
         if (!isMissing(function)) {
             leaveLists(function);
@@ -322,12 +301,12 @@ final class ProvisionedConcurrency {
         }
     }
 
-    /** Capacity has come free: all who wait for it are tried again. */
+    /** Schedules a retry of all waiting functions after capacity was freed. */
     void capacityAppeared() {
         cell.set(CellTable.PROVISION_CREDITS, cell.get(CellTable.PROVISION_WAITERS));
     }
 
-    /** An idle sandbox could make way: one more of them is tried. */
+    /** Schedules a retry of one waiting function after a sandbox became evictable. */
     void idleAppeared() {
         final int credits = cell.get(CellTable.PROVISION_CREDITS);
         if (credits < cell.get(CellTable.PROVISION_WAITERS)) {
@@ -342,8 +321,7 @@ final class ProvisionedConcurrency {
 
     void run() {
         if (state.fleet.hasRecounts()) {
-            // What is back would be missed until its worker's sweep has come to it, and what is
-            // gone would count.
+            // The counts are unreliable until the sweeps have recounted all workers.
             return;
         }
         for (int i = 0; i < MAX_SERVED && hasWorkAndSteps(); i++) {
@@ -400,7 +378,7 @@ final class ProvisionedConcurrency {
         relist(function);
     }
 
-    /** Capacity is freed for as many as are missing, one more each time. */
+    /** Makes the function wait for capacity, and evicts for one more of its missing sandboxes. */
     private void waitForCapacity(final int function) {
         final int missing =
                 functions.get(function, FunctionTable.PROVISIONED)

@@ -21,17 +21,16 @@ import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
- * Serves waiting invocations as slots, sandboxes and capacity on workers come free, a bounded
- * amount in each entry (rule 34). A function that may profit from what has changed is marked;
- * marked functions are tried tenant by tenant, within a tenant by priority class, then first come.
- * One that needs capacity goes on to the {@link CapacityQueue}, one that needs a slot waits for its
- * tenant.
+ * Serves queued invocations as slots, sandboxes and worker capacity become free, with bounded work
+ * per log entry (rule 34). Functions that may benefit from a change are marked and then tried
+ * tenant by tenant, by priority class and arrival. A function that needs capacity moves to the
+ * {@link CapacityQueue}; one that needs a slot waits for its tenant.
  *
- * <p>A queue in which one has waited for longer than {@code standingQueueNs} is served newest first
- * until it is empty (adaptive LIFO; Maurer, "Fail at Scale", ACM Queue 2015).
+ * <p>Once a call has waited longer than {@code standingQueueNs}, its queue is <em>standing</em> and
+ * is served newest first until empty (adaptive LIFO; Maurer, "Fail at Scale", ACM Queue 2015).
  */
 final class QueueScheduler {
-    /** Functions looked at in one entry. */
+    /** Maximum number of functions examined per log entry. */
     static final int MAX_SERVED = 64;
 
     private static final int MAX_GRANTS = 16;
@@ -53,7 +52,7 @@ final class QueueScheduler {
 
     // ---- marks
 
-    /** Something changed that the waiting invocations of this function may profit from. */
+    /** Schedules another attempt to serve the function's queued invocations. */
     void mark(final int function) {
         if (functions.get(function, FunctionTable.QUEUED) == 0
                 && functions.get(function, FunctionTable.DELETED) == 0) {
@@ -68,7 +67,7 @@ final class QueueScheduler {
         addToWork(functions.get(function, FunctionTable.TENANT));
     }
 
-    /** One more waits for the function: nothing new where all was tried in vain before. */
+    /** Marks the function after a new call was queued, unless another attempt is sure to fail. */
     void arrived(final int function) {
         final boolean isInVain =
                 (functions.get(function, FunctionTable.WAITS) == SLOT
@@ -80,7 +79,7 @@ final class QueueScheduler {
         }
     }
 
-    /** Its settings are others, or it is deleted: that changes its place among the others. */
+    /** Repositions and marks a function that was updated or deleted. */
     void settingsChanged(final int function) {
         final int waits = functions.get(function, FunctionTable.WAITS);
         if (waits != NOTHING && waits != CAPACITY) {
@@ -97,7 +96,7 @@ final class QueueScheduler {
         }
     }
 
-    /** A slot that any function of the tenant may take has come free. */
+    /** Wakes the tenant's functions that wait for a concurrency slot. */
     void tenantSlotFreed(final int tenant) {
         tenants.add(tenant, TenantTable.SLOT_STAMP, 1);
         state.runnable.takeBack(tenant);
@@ -106,7 +105,7 @@ final class QueueScheduler {
         }
     }
 
-    /** A slot of the tenant is a booking now, which may be recalled for those that wait. */
+    /** Wakes the tenant's waiting functions, which may now recall this function's booking. */
     void slotBooked(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         if (tenants.get(tenant, TenantTable.QUEUED) > 0) {
@@ -114,16 +113,13 @@ final class QueueScheduler {
         }
     }
 
-    /**
-     * Memory, a start slot or a worker has come free: everyone who waits for capacity is tried
-     * again.
-     */
+    /** Retries all capacity waiters after memory, a start slot or a worker became available. */
     void capacityFreed() {
         core.capacity.capacityAppeared();
         core.provisioned.capacityAppeared();
     }
 
-    /** An idle sandbox could make way: everyone who waits for capacity is tried again. */
+    /** Retries capacity waiters after a sandbox became idle and therefore evictable. */
     void idleAppeared() {
         core.capacity.capacityAppeared();
         core.provisioned.idleAppeared();
@@ -133,7 +129,7 @@ final class QueueScheduler {
         return state.cell.get(CellTable.TENANT_WORK_HEAD) != NONE || core.capacity.hasWork();
     }
 
-    /** The first or last that waits for the function may be another now. */
+    /** Repositions the function after the head or tail of its queue may have changed. */
     void queueChanged(final int function) {
         if (functions.get(function, FunctionTable.QUEUED) == 0
                 && functions.get(function, FunctionTable.DELETED) == 0) {
@@ -166,7 +162,7 @@ final class QueueScheduler {
         refundStarts(function);
     }
 
-    /** What was paid for capacity that is not needed any more is given back; it is in no list. */
+    /** Refunds the function's prepaid starts to its tenant. The function must be in no list. */
     private void refundStarts(final int function) {
         if (functions.get(function, FunctionTable.PAID_STARTS) > 0) {
             core.roundRobin.refund(
@@ -177,13 +173,13 @@ final class QueueScheduler {
         }
     }
 
-    /** What a sandbox of the function costs changes: nothing is paid ahead. */
+    /** Refunds prepaid starts, because a new revision may need a different amount of memory. */
     void beforeNewVersion(final int function) {
         takeOut(function);
         refundStarts(function);
     }
 
-    /** A sandbox is gone: capacity for the function in whose favour it was stopped. */
+    /** Updates the pending-eviction counts when an evicted sandbox is gone. */
     void madeWay(final int sandbox) {
         final int function = state.sandboxes.evictedFor(sandbox);
         if (function == NONE) {
@@ -196,10 +192,7 @@ final class QueueScheduler {
         }
     }
 
-    /**
-     * A sandbox is being stopped for a function on a worker that takes nothing new: what it leaves
-     * is of no use there, and capacity is freed elsewhere.
-     */
+    /** Writes off an eviction on a worker that accepts no new sandboxes, to evict elsewhere. */
     void makesWayInVain(final int sandbox) {
         final int function = state.sandboxes.evictedFor(sandbox);
         if (function != NONE) {
@@ -231,9 +224,7 @@ final class QueueScheduler {
         core.capacity.entryOver();
     }
 
-    /**
-     * Slots of the tenant are short, and one that is about to be tried for capacity comes first.
-     */
+    /** Returns whether the tenant's scarce slots must go to an earlier capacity waiter first. */
     private boolean leavesSlotsToOlder(final int tenant) {
         final int function = state.runnable.first(tenant);
         final int older = core.capacity.nextOf(tenant);
@@ -248,7 +239,7 @@ final class QueueScheduler {
         tenants.set(tenant, TenantTable.IN_WORK, 0);
         final int function = state.runnable.first(tenant);
         if (function == NONE || isBlockedByTenant(tenant, function)) {
-            // Those that are ready stay so, until a slot comes free.
+            // Runnable functions stay listed until a slot is freed.
             if (function != NONE && !state.openBookings.ofTenant.isEmpty(tenant)) {
                 recallFor(tenant, function);
             }
@@ -259,7 +250,7 @@ final class QueueScheduler {
         serve(function, false);
     }
 
-    /** Not only the first: the very client that holds the slots may wait for it. */
+    /** Recalls for each function in turn: the first may be waiting on its own client's bookings. */
     private void recallFor(final int tenant, final int function) {
         if (core.recalls.lookFor(function)) {
             takeOut(function);
@@ -277,9 +268,7 @@ final class QueueScheduler {
                 && !core.limits.isDisabled(function);
     }
 
-    /**
-     * Grants what can be granted to the function, which is in no list, and starts what it lacks.
-     */
+    /** Grants slots to the function and starts missing sandboxes. It must be in no list. */
     private void serve(final int function, final boolean isItsTurn) {
         if (functions.get(function, FunctionTable.DELETED) == 1) {
             clearDeleted(function);
@@ -326,9 +315,7 @@ final class QueueScheduler {
     }
 
     /**
-     * Gives the invocation a slot that was recalled for it, before others that wait.
-     *
-     * @return whether there is one for it.
+     * Tries to give a recalled slot to the invocation, ahead of others; returns true on success.
      */
     boolean grantRecalled(final int invocation) {
         final int function = invocations.get(invocation, InvocationTable.FUNCTION);
@@ -342,10 +329,7 @@ final class QueueScheduler {
         return isGranted;
     }
 
-    /**
-     * Slots of the tenant are short, and after a grant another of its functions is before: its turn
-     * comes first.
-     */
+    /** Returns whether the tenant's slots are scarce and another of its functions is now ahead. */
     private boolean isOvertaken(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         if (core.limits.grantable(function) > tenants.get(tenant, TenantTable.QUEUED)) {
@@ -357,9 +341,7 @@ final class QueueScheduler {
                 || (older != NONE && state.runnable.isBefore(older, function));
     }
 
-    /**
-     * @param isRecalled whether the slot only changes hands, which adds no load.
-     */
+    /** Tries to grant a sandbox. A recalled slot adds no load and so bypasses the CPU check. */
     private boolean grantNext(
             final int function,
             final int invocation,
@@ -394,17 +376,19 @@ final class QueueScheduler {
         return state.sandboxes.get(sandbox, SandboxTable.WORKER);
     }
 
-    /** No run has ended there yet. */
+    /** Returns whether no run has finished in the sandbox yet. */
     private boolean isNew(final int sandbox) {
         return state.sandboxes.get(sandbox, SandboxTable.USES) == state.slots.held(sandbox);
     }
 
-    /** Its start was paid for its first run, and a call beside others takes no memory. */
+    /** Returns whether a grant is free of charge: the sandbox is new or already in use. */
     private boolean isPaid(final int sandbox) {
         return state.sandboxes.used(sandbox) == 0 || state.slots.held(sandbox) > 0;
     }
 
-    /** Only the round of its tenant keeps the function from an idle sandbox of its own. */
+    /**
+     * Returns whether only the tenant's round-robin turn keeps the function from an idle sandbox.
+     */
     private boolean isItsTurnMissing(final int function, final boolean isItsTurn) {
         return !state.pool.isEmpty(function)
                 && core.limits.mayTakeSlot(function)
@@ -412,7 +396,7 @@ final class QueueScheduler {
                 && !mayTakeCapacity(function, isItsTurn);
     }
 
-    /** The next to be served: of the best class the first, or the last of a standing queue. */
+    /** Returns the next call of the highest priority: the oldest, or the newest if standing. */
     int head(final int function) {
         final boolean isStanding = isStanding(function);
         for (int priority = 0; priority < PlacementState.PRIORITIES; priority++) {
@@ -424,10 +408,7 @@ final class QueueScheduler {
         return NONE;
     }
 
-    /**
-     * Whether one of those that wait, of any class, has waited for longer than a queue may stand:
-     * now, or before what has left the queue since it was last empty.
-     */
+    /** Returns whether a call has waited beyond standingQueueNs since the queue was last empty. */
     boolean isStanding(final int function) {
         if (functions.get(function, FunctionTable.STANDING) == 1) {
             return true;
@@ -442,7 +423,7 @@ final class QueueScheduler {
         return false;
     }
 
-    /** Switched off by its reservation: nothing of it waits any more. */
+    /** Rejects a batch of queued calls of a function whose reserved concurrency is 0. */
     private void rejectDisabled(final int function) {
         for (int i = 0; i < MAX_CLEARED && functions.get(function, FunctionTable.QUEUED) > 0; i++) {
             if (i > 0 && !core.steps.areLeft()) {
@@ -487,7 +468,7 @@ final class QueueScheduler {
                 || (isItsTurn ? core.roundRobin.hasDeficit(tenant) : core.capacity.mayTake(tenant));
     }
 
-    /** The function takes a sandbox while someone waits for capacity. */
+    /** Charges the tenant for a sandbox under contention, or uses up a prepaid start. */
     void payFor(final int function, final boolean isItsTurn) {
         final int paidStarts = functions.get(function, FunctionTable.PAID_STARTS);
         if (paidStarts > 0) {
@@ -504,10 +485,7 @@ final class QueueScheduler {
         }
     }
 
-    /**
-     * @return a sandbox for an invocation that has just come, where the limits allow one more and
-     *     nobody waits before it; -1: none.
-     */
+    /** Returns a warm sandbox for a new call, or -1 if limits or earlier calls prevent that. */
     int takeOnArrival(final int function, final Invoke request) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         final boolean isFree =
@@ -533,14 +511,14 @@ final class QueueScheduler {
         return sandbox;
     }
 
-    /** Nobody who is about to be tried would miss the slot. */
+    /** Returns whether the function can take a slot without depriving an earlier queued call. */
     private boolean hasSlotsForAll(final int tenant, final int function) {
         return (tenants.get(tenant, TenantTable.IN_WORK) == 0
                         && core.capacity.nextOf(tenant) == NONE)
                 || core.limits.grantable(function) > tenants.get(tenant, TenantTable.QUEUED);
     }
 
-    /** Nothing more can be started for the function: only a slot of its tenant is of use to it. */
+    /** Ends a function's starts for now. If a tenant limit is the cause, it waits for a slot. */
     void settle(final int function) {
         if (functions.get(function, FunctionTable.WAITS) == NOTHING) {
             refundStarts(function);
@@ -572,7 +550,7 @@ final class QueueScheduler {
         mark(function);
     }
 
-    /** Has the function tried again at this time, or earlier. */
+    /** Schedules another attempt for the function no later than this time. */
     void wakeAt(final int function, final long atNs) {
         final DeadlineQueue deadlines = state.deadlines;
         if (!deadlines.isSet(DeadlineQueue.FUNCTION, function)

@@ -11,12 +11,12 @@ import io.berth.placement.state.SandboxTable;
 import io.berth.schemas.protocol.StartCause;
 
 /**
- * Moves hot functions off overloaded or slow workers (rule 58). It starts a sandbox on a worker
- * with a free core, for which no call waits, and it ends a booking once an idle sandbox would serve
- * its client clearly faster. The client then asks again and gets that sandbox.
+ * Moves hot functions off overloaded or slow workers (rule 58). It starts a spare sandbox on a
+ * worker with a free core, and ends a booking once an idle sandbox would be clearly faster. The
+ * client's next request then gets that sandbox.
  */
 public final class Rebalancer {
-    /** A move must make calls this much faster, in thousandths, so that load does not swing. */
+    /** Minimum speed-up, in thousandths, that justifies a move. Prevents oscillation. */
     private static final int GAIN = 1_400;
 
     /** A sandbox that was idle for less than this belongs to a hot function. */
@@ -28,7 +28,7 @@ public final class Rebalancer {
     /** The time after an attempt that found no worker, or had to evict first. */
     private static final long RETRY_PAUSE_NS = 250_000_000L;
 
-    /** Surplus bookings that one message of a worker may end. */
+    /** Maximum number of surplus bookings revoked per worker report. */
     private static final int MAX_SURPLUS_ENDED = 8;
 
     private final PlacementCore core;
@@ -46,15 +46,13 @@ public final class Rebalancer {
         this.invocations = state.invocations;
     }
 
-    /**
-     * A worker's account of its bookings begins. At most one of them moves, as load lags behind.
-     */
+    /** Starts a worker's booking report. At most one booking moves, as load figures lag. */
     public void useBegins() {
         hasMoved = false;
         surplusEnded = 0;
     }
 
-    /** The worker has run calls under this booking since its previous account. */
+    /** Considers moving or revoking a booking that has run calls since the last report. */
     void bookingRan(final int booking, final int worker) {
         final int function = invocations.get(booking, InvocationTable.FUNCTION);
         if (core.loads.share(function) == 0
@@ -82,7 +80,7 @@ public final class Rebalancer {
         }
     }
 
-    /** A call of a hot function has got the best sandbox that there was, on this worker. */
+    /** Considers starting a sandbox elsewhere after a hot function was placed on this worker. */
     void granted(final int function, final int worker, final int zone) {
         final int share = core.loads.share(function);
         if (share > 0 && state.cpu.isKnown()) {
@@ -117,7 +115,7 @@ public final class Rebalancer {
         }
     }
 
-    /** A background start takes nothing from a call that waits, and no steps beyond the budget. */
+    /** Returns whether a background start is possible without delaying any waiting call. */
     private boolean mayStart(final int function) {
         return state.nowNs() >= functions.get(function, FunctionTable.MOVE_AT_NS)
                 && functions.get(function, FunctionTable.STARTING)

@@ -37,7 +37,7 @@ final class Recalls {
     /** The maximum number of bookings recalled in one pass. */
     private static final int MAX_AT_ONCE = 16;
 
-    /** A booking's minimum lifetime from its first run: this, or the next value per busy slot. */
+    /** A booking's minimum lifetime: the larger of TURN_NS and TURN_OF_ONE_NS per busy slot. */
     private static final long TURN_NS = 5_000_000L;
 
     private static final long TURN_OF_ONE_NS = 500_000L;

@@ -19,17 +19,17 @@ import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.InvokeFlags;
 
-/** Invoke, Cancel, Release and Resync of clients, over their request slots (rules 12 to 14). */
+/** Handles clients' Invoke, Cancel, Release and Resync requests (rules 12 to 14). */
 public final class RequestHandler {
     private static final int MAX_PRIORITY = 2;
     private static final int MAX_ZONE_BYTE = 255;
     private static final int HALF = 32;
 
-    /** Whether an invocation for which no slot is free waits. */
+    /** How long an invocation may wait when no slot is free. */
     private enum Wait {
-        /** It is rejected, and that is told. */
+        /** The invocation has been rejected. */
         NOT,
-        /** Only bookings are in its way. */
+        /** The invocation waits only for a booking to be recalled. */
         BRIEFLY,
         UNTIL_DEADLINE
     }
@@ -83,7 +83,7 @@ public final class RequestHandler {
         return ((long) request.flags << HALF) | request.payloadLength;
     }
 
-    /** The slot holds this request from here on. */
+    /** Stores the request in the request slot, replacing the previous request. */
     private void take(final int slot, final Invoke request) {
         acknowledgePrevious(slot, (request.flags & PREVIOUS_ENDED) != 0);
         slots.set(slot, RequestSlotTable.SEQUENCE, request.sequence);
@@ -92,8 +92,7 @@ public final class RequestHandler {
     }
 
     /**
-     * An Invoke that an operator had left out (rule 32): where it was new, INTERNAL is its answer
-     * from here on; anything else needs none, as the slot has one already.
+     * Handles an Invoke that an operator skipped (rule 32): rejects it as INTERNAL if it is new.
      */
     void leaveOut(final int client, final Invoke request) {
         if (!isSlot(client, request.requestSlot)) {
@@ -110,7 +109,7 @@ public final class RequestHandler {
         return requestSlot >= 0 && requestSlot < clients.get(client, ClientTable.SLOT_COUNT);
     }
 
-    /** Answers without touching the slot. */
+    /** Sends a rejection without changing the request slot. */
     private void refuse(
             final int client,
             final int requestSlot,
@@ -159,10 +158,7 @@ public final class RequestHandler {
         }
     }
 
-    /**
-     * A newer sequence: no answer is owed for the one before; what is open of it is ended unless
-     * the caller had its end.
-     */
+    /** Clears the slot's previous request, cancelling it unless the client has seen it finish. */
     private void acknowledgePrevious(final int slot, final boolean hasEnded) {
         if (slots.get(slot, RequestSlotTable.STATE) == RequestSlotTable.OPEN) {
             final int invocation = slots.get(slot, RequestSlotTable.INVOCATION);
@@ -185,7 +181,7 @@ public final class RequestHandler {
         slots.set(slot, RequestSlotTable.ANSWER_TOKEN, 0);
     }
 
-    /** Before it loses its client, who has one less from here on. */
+    /** Ends a booking. Must precede detaching, as it updates the client's booking count. */
     private void endBooking(final int invocation, final boolean hasEnded) {
         if (hasEnded) {
             core.invocations.release(invocation);
@@ -220,7 +216,7 @@ public final class RequestHandler {
                     state.invocations.size(),
                     state.invocations.capacity());
         } else {
-            // An idle sandbox where the limits allow one more and nobody waits before.
+            // Fast path: use an idle sandbox if the limits allow it and no call is ahead.
             final int sandbox = core.scheduler.takeOnArrival(function, request);
             final Wait wait =
                     sandbox == NONE ? mayQueue(client, slot, function, request) : Wait.NOT;
@@ -284,10 +280,7 @@ public final class RequestHandler {
                 core.limits.allowed(function, limit));
     }
 
-    /**
-     * Without mayWait only a sandbox that is starting or busy is worth waiting for; a start is
-     * commanded where none is, unless starts fail or come too fast.
-     */
+    /** Decides whether a call without mayWait waits for a sandbox, starting one if necessary. */
     private Wait waitForSandbox(
             final int client, final int slot, final int function, final Invoke request) {
         final FunctionTable functions = state.functions;
@@ -340,7 +333,9 @@ public final class RequestHandler {
         return Wait.NOT;
     }
 
-    /** The call waits if an idle sandbox or a booking of its own tenant makes way. */
+    /**
+     * Lets the call wait if its tenant can free quota by an eviction or recall, else rejects it.
+     */
     private Wait waitAtQuota(
             final int client, final int slot, final int function, final Invoke request) {
         if (core.quotas.makesRoomAtOnce(function)

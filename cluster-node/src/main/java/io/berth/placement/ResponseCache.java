@@ -27,15 +27,9 @@ import io.berth.wire.BookingMark;
 import io.berth.wire.FullMark;
 import io.berth.wire.InvokeFlags;
 
-/**
- * What a request slot remembers of its request, and the answers made from it: the same request, the
- * same answer.
- */
+/** Stores each request's outcome in its request slot, so that a retry gets the same response. */
 final class ResponseCache {
-    /**
-     * Most places looked back for the position of a waiting invocation; beyond, the length of the
-     * queue is told.
-     */
+    /** Maximum steps to compute a queue position; beyond that, the queue length is reported. */
     private static final int MAX_POSITION_STEPS = 64;
 
     private static final int HALF = 32;
@@ -58,7 +52,7 @@ final class ResponseCache {
         this.slots = state.requestSlots;
     }
 
-    /** The current answer of the request that the slot holds. */
+    /** Sends the current response to the request in this request slot. */
     void current(final int client, final int requestSlot) {
         final int slot = state.clients.get(client, ClientTable.SLOT_BASE) + requestSlot;
         final int current = slots.get(slot, RequestSlotTable.STATE);
@@ -118,7 +112,6 @@ final class ResponseCache {
         send(ended, client, requestSlot, slots.get(slot, RequestSlotTable.SEQUENCE));
     }
 
-    /** Sends a message about a request of the client. */
     void send(
             final RequestMessage message,
             final int client,
@@ -131,7 +124,7 @@ final class ResponseCache {
         core.output.send(message);
     }
 
-    /** Writes a rejection without a further cause into the slot and tells it. */
+    /** Stores a rejection without an underlying cause in the request slot, and sends it. */
     void reject(
             final int client,
             final int slot,
@@ -143,7 +136,7 @@ final class ResponseCache {
         reject(client, slot, reason, retryAfterNs, ownerId, inUse, allowed, RejectReason.NONE);
     }
 
-    /** Writes a rejection into the slot and tells it. */
+    /** Stores a rejection in the request slot and sends it. */
     void reject(
             final int client,
             final int slot,
@@ -166,7 +159,7 @@ final class ResponseCache {
         }
     }
 
-    /** Writes an end into the slot and tells it where the caller can't have it from the worker. */
+    /** Stores the final state. Sends only CANCELLED and LOST: the worker reports the others. */
     void end(
             final int client,
             final int slot,
@@ -189,7 +182,7 @@ final class ResponseCache {
         slots.set(slot, RequestSlotTable.ANSWER_TOKEN, token);
     }
 
-    /** Writes the end of a booking into the slot and tells it. */
+    /** Stores a booking's final state in the request slot and sends it. */
     void endBooking(
             final int client,
             final int slot,
@@ -205,7 +198,7 @@ final class ResponseCache {
         }
     }
 
-    /** Tells a placement to the owner, if it has a session. */
+    /** Sends the placement to the invocation's client, if that client has a session. */
     void placed(final int invocation) {
         final InvocationTable invocations = state.invocations;
         final int client = invocations.get(invocation, InvocationTable.CLIENT);
@@ -261,9 +254,7 @@ final class ResponseCache {
                 slots.get(slot, RequestSlotTable.SEQUENCE));
     }
 
-    /**
-     * @return how many wait before it in the queue of its function.
-     */
+    /** Returns the number of invocations ahead of this one in its function's queue. */
     int position(final int invocation) {
         final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
         final int priority = state.invocations.get(invocation, InvocationTable.PRIORITY);

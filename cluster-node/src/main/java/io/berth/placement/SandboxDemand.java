@@ -7,13 +7,13 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 
 /**
- * How many sandboxes a function should start: as many as what waits may be granted, without those
- * that start already and the busy ones that are expected free sooner than a start would be done.
+ * Computes how many sandboxes a function should start: enough for the queued calls that its limits
+ * allow, minus those already starting or expected to become free before a start would finish.
  */
 final class SandboxDemand {
     private static final int MAX_BUSY_LOOKED_AT = 16;
 
-    /** In this time a worker has answered a recall. */
+    /** Expected time for a worker to respond to a recall. */
     private static final long RECALL_NS = 50_000_000L;
 
     private final PlacementCore core;
@@ -29,9 +29,7 @@ final class SandboxDemand {
         this.sandboxes = state.sandboxes;
     }
 
-    /**
-     * @return whether more waits than other functions of the tenant leave slots for.
-     */
+    /** Returns whether the tenant's other functions leave too few slots for the queued calls. */
     boolean isShortOfSlots(final int function) {
         return core.limits.grantable(function) < wantedSlots(function);
     }
@@ -42,10 +40,7 @@ final class SandboxDemand {
         return queued < own ? queued : own;
     }
 
-    /**
-     * @return sandboxes for those that may be granted, without those that start already; 0 or less:
-     *     none.
-     */
+    /** Returns how many more sandboxes the grantable calls need; 0 or less if none. */
     long missing(final int function) {
         return sandboxesFor(function, grantableCalls(function))
                 - functions.get(function, FunctionTable.STARTING);
@@ -63,13 +58,13 @@ final class SandboxDemand {
     }
 
     /**
-     * Counts the starts that are needless, at most so many, as slots are expected free before a
-     * start would be done; of booked or shared ones only those that are recalled.
+     * Returns how many starts, up to {@code most}, are unnecessary because slots will be free
+     * before a start would finish. Booked and shared slots count only if they are being recalled.
      */
     long expectedFree(final int function, final long most) {
         final int each = functions.perSandbox(function);
         final long calls = grantableCalls(function);
-        // What comes free also frees a slot of the limit: it serves those beyond the limit first.
+        // A freed slot also frees concurrency, so it first serves the calls beyond the limit.
         final long beyond =
                 state.level.isAtLeast(2)
                         ? functions.get(function, FunctionTable.QUEUED) - calls
@@ -101,9 +96,7 @@ final class SandboxDemand {
         return expected;
     }
 
-    /**
-     * @return when the first of those counted last is expected free.
-     */
+    /** Returns when the first slot counted by the last {@link #expectedFree} should be free. */
     long soonestFreeNs() {
         return soonestFreeNs;
     }
@@ -121,7 +114,7 @@ final class SandboxDemand {
         return isExpected;
     }
 
-    /** Its slot may have come free in this very entry. */
+    /** Returns whether a booking holds the sandbox. Its slot may just have been released. */
     private boolean isBooked(final int sandbox) {
         final int slot = state.slots.first(sandbox);
         return slot != NONE && core.bookings.isBooking(state.slots.holder(slot));

@@ -20,14 +20,11 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.StartCause;
 import io.berth.schemas.protocol.WorkerState;
 
-/**
- * The life of a sandbox: STARTING, IDLE, BUSY, STOPPING, LOST, STUCK; who counts it and where it is
- * listed.
- */
+/** Drives sandboxes through STARTING, IDLE, BUSY, STOPPING, LOST and STUCK, and counts them. */
 public final class Sandboxes {
     private static final int MAX_REPOOL_STEPS = 256;
 
-    /** Sandboxes passed over for one step of the entry. */
+    /** Number of pool entries that can be traversed for one budget step. */
     private static final int REPOOL_STEPS_OF_ONE = 16;
 
     private final PlacementCore core;
@@ -44,7 +41,7 @@ public final class Sandboxes {
         this.workers = state.workers;
     }
 
-    /** Commands the start of a sandbox of the function; the table has room and the worker fits. */
+    /** Tells the worker to start a sandbox. The sandbox must fit both worker and table. */
     void start(final int function, final int worker, final StartCause cause) {
         core.steps.take(2);
         final int sandbox = table.allocate();
@@ -77,7 +74,7 @@ public final class Sandboxes {
         core.observer.starts(sandbox, cause);
     }
 
-    /** The sandbox has no holder and may serve again, or is stopped where it must not. */
+    /** Makes an unoccupied sandbox idle, or stops it if it must not serve again. */
     void becomeIdle(final int sandbox) {
         final int worker = table.get(sandbox, SandboxTable.WORKER);
         final boolean isDraining =
@@ -113,17 +110,12 @@ public final class Sandboxes {
         }
     }
 
-    /**
-     * @return whether its function is deleted or has a newer version, or its worker no longer
-     *     carries the labels that the function requires.
-     */
+    /** Returns whether the sandbox is outdated or its worker has lost a required label. */
     boolean isStale(final int sandbox) {
         return isFormer(sandbox) || lacksLabels(sandbox);
     }
 
-    /**
-     * @return whether its worker no longer carries the labels that its function requires.
-     */
+    /** Returns whether the sandbox's worker lacks a label that the function requires. */
     public boolean lacksLabels(final int sandbox) {
         final long required =
                 functions.get(table.get(sandbox, SandboxTable.FUNCTION), FunctionTable.LABELS);
@@ -131,9 +123,7 @@ public final class Sandboxes {
         return (required & ~workers.get(worker, WorkerTable.LABELS)) != 0;
     }
 
-    /**
-     * @return whether its function is deleted or has a newer version.
-     */
+    /** Returns whether the sandbox's function was deleted or has a newer revision. */
     public boolean isFormer(final int sandbox) {
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         return functions.get(function, FunctionTable.DELETED) == 1
@@ -141,7 +131,7 @@ public final class Sandboxes {
                         != table.get(sandbox, SandboxTable.FUNCTION_VERSION);
     }
 
-    /** No call is given to the sandbox until it is listed again, as when its worker is back. */
+    /** Takes the sandbox out of the pool, so that it gets no calls until it is listed again. */
     void park(final int sandbox) {
         if (table.get(sandbox, SandboxTable.POOLED) == IN_POOL) {
             state.pool.remove(table.get(sandbox, SandboxTable.FUNCTION), sandbox);
@@ -154,7 +144,7 @@ public final class Sandboxes {
         table.set(sandbox, SandboxTable.POOLED, 0);
     }
 
-    /** Puts a parked sandbox back, an idle one where its last use belongs. */
+    /** Lists a parked sandbox again. An idle one is inserted in order of last use. */
     void unpark(final int sandbox) {
         if (table.isShared(sandbox) && table.get(sandbox, SandboxTable.STATE) == BUSY) {
             core.shared.relist(sandbox);
@@ -194,14 +184,12 @@ public final class Sandboxes {
                         && table.get(a, SandboxTable.TOKEN) > table.get(b, SandboxTable.TOKEN));
     }
 
-    /** Sets anew when the idle sandbox is looked at by the keep-alive. */
+    /** Reschedules the idle sandbox's next keep-alive check. */
     void retime(final int sandbox) {
         wakeAt(sandbox, core.keepAlive.nextCheckNs(sandbox));
     }
 
-    /**
-     * @return the slot that is granted.
-     */
+    /** Grants the invocation a slot in the sandbox and returns that slot. */
     int grant(final int sandbox, final int invocation, final long token) {
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         core.keepAlive.beforeGrant(function, invocation);
@@ -223,7 +211,7 @@ public final class Sandboxes {
         return slot;
     }
 
-    /** The slot is free, by the word of its worker or because nothing can run there any more. */
+    /** Releases a slot that its worker reported free, or in which nothing can still be running. */
     void releaseSlot(final int slot) {
         final int sandbox = Slots.sandboxOf(slot);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
@@ -241,13 +229,13 @@ public final class Sandboxes {
         }
     }
 
-    /** The holder of the slot is about to be told LOST. The slot stays held. */
+    /** Detaches a slot from its invocation, which is about to be LOST. The slot stays held. */
     void disown(final int slot) {
         core.loads.released(slot);
         state.slots.disown(slot);
     }
 
-    /** Commands the stop; a holder keeps its slot until the worker's word. */
+    /** Tells the worker to stop the sandbox. Its slots stay held until the worker confirms. */
     void stop(final int sandbox) {
         final int current = table.get(sandbox, SandboxTable.STATE);
         if (current == STOPPING || current == LOST) {
@@ -266,7 +254,7 @@ public final class Sandboxes {
         cancelTimer(sandbox);
         core.commands.issue(worker, WorkerCommands.STOP, state.sandboxId(sandbox), 0, 0);
         if (current == STARTING || current == BUSY) {
-            // Whoever has counted on it may start another.
+            // Calls that were waiting for this sandbox may now need another start.
             core.scheduler.mark(table.get(sandbox, SandboxTable.FUNCTION));
         }
         if (current == STARTING) {
@@ -279,7 +267,7 @@ public final class Sandboxes {
         core.scheduler.mark(table.get(sandbox, SandboxTable.FUNCTION));
     }
 
-    /** The worker is dead: its slots stay counted until nothing can run there (rule 26). */
+    /** Marks a dead worker's sandbox LOST. Its slots count until its runs time out (rule 26). */
     void becomeLost(final int sandbox) {
         core.observer.goes(sandbox);
         changeState(sandbox, LOST);
@@ -290,7 +278,7 @@ public final class Sandboxes {
                         + state.settings.timeoutMarginNs());
     }
 
-    /** The sandbox is gone; its slots are free. */
+    /** Removes a sandbox that no longer exists and holds no slots. */
     void remove(final int sandbox) {
         core.observer.goes(sandbox);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
@@ -332,7 +320,7 @@ public final class Sandboxes {
         state.candidates.changed(worker);
     }
 
-    /** No word of a start in its time: it counts as failed, once, and is stopped. */
+    /** Handles a start timeout: counts one failed start and stops the sandbox. */
     private void startHangs(final int sandbox) {
         final int worker = table.get(sandbox, SandboxTable.WORKER);
         if (workers.get(worker, WorkerTable.STATE) != WorkerState.DEAD.value()) {

@@ -6,9 +6,8 @@ import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.TokenBucket;
 
 /**
- * How fast a function may start sandboxes on demand: a token bucket of its own size, or the
- * policy's, that refills in the policy's period; each start takes one. A change of size or policy
- * refills by the old rate up to the change and cuts the level to what is then full.
+ * Limits each function's on-demand starts with a token bucket; each start takes one token. When the
+ * size or policy changes, the bucket is refilled at the old rate and capped at the new size.
  */
 final class ScaleUpBudget {
     private final PlacementCore core;
@@ -21,9 +20,7 @@ final class ScaleUpBudget {
         this.functions = state.functions;
     }
 
-    /**
-     * @return most sandboxes started at once, and in each period.
-     */
+    /** Returns the bucket size: the maximum number of starts in a burst, and per period. */
     int size(final int function) {
         final int own = functions.get(function, FunctionTable.SCALE_UP_SIZE);
         return own > 0 ? own : state.policy.scaleUpSize();
@@ -42,32 +39,22 @@ final class ScaleUpBudget {
                 periodNs());
     }
 
-    /**
-     * @return starts that are allowed now.
-     */
+    /** Returns the number of starts allowed now. */
     int tokens(final int function) {
         return (int) TokenBucket.tokens(level(function), periodNs());
     }
 
-    /**
-     * @return starts that the bucket has not taken back yet: its size without its whole tokens.
-     */
+    /** Returns the number of tokens that were used and not yet refilled. */
     int started(final int function) {
         return size(function) - tokens(function);
     }
 
-    /**
-     * @return nanoseconds until a start is allowed, 0: now.
-     */
+    /** Returns the time until the next start is allowed, or 0 if it is allowed now. */
     long untilNextNs(final int function) {
         return TokenBucket.untilNextNs(level(function), size(function), periodNs());
     }
 
-    /**
-     * A policy takes the place of the one in force: every bucket is refilled by the old rate up to
-     * now and cut to what is full by the new one, and whoever waits is looked at again. One pass
-     * over the functions, as it is one operator's command.
-     */
+    /** Converts every bucket to a new policy's rate and size, and retries waiting functions. */
     void beforePolicy(final PolicySettings policy) {
         if (policy.scaleUpSize() == state.policy.scaleUpSize()
                 && policy.scaleUpPeriodNs() == state.policy.scaleUpPeriodNs()) {
@@ -88,13 +75,13 @@ final class ScaleUpBudget {
         }
     }
 
-    /** A sandbox is started on demand; {@link #untilNextNs} was 0. */
+    /** Takes a token for a start. {@link #untilNextNs} must have returned 0. */
     void take(final int function) {
         functions.set(function, FunctionTable.SCALE_UP_LEVEL, level(function) - periodNs());
         functions.set(function, FunctionTable.SCALE_UP_AT_NS, state.nowNs());
     }
 
-    /** A new function starts with a full bucket. */
+    /** Gives a new function a full bucket. */
     void fill(final int function) {
         functions.set(
                 function,
@@ -103,7 +90,7 @@ final class ScaleUpBudget {
         functions.set(function, FunctionTable.SCALE_UP_AT_NS, state.nowNs());
     }
 
-    /** Takes in a new size of the function's own, 0: the policy's. */
+    /** Sets the function's bucket size; 0 selects the policy's size. */
     void resize(final int function, final int newSize) {
         final long before = level(function);
         functions.set(function, FunctionTable.SCALE_UP_SIZE, newSize);

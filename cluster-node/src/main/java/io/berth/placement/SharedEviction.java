@@ -9,8 +9,8 @@ import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 
 /**
- * Frees capacity where nothing is idle (rule 54). Calls that overlap would keep a shared sandbox
- * busy for ever, so the least used one retires for a function that has less. One does at a time.
+ * Frees capacity when no sandbox is idle (rule 54). Overlapping calls could keep a shared sandbox
+ * busy forever, so the least used one is retired for a function with less memory, one at a time.
  */
 final class SharedEviction {
     private static final int MAX_WORKERS = 16;
@@ -38,7 +38,7 @@ final class SharedEviction {
         int least = NONE;
         int looked = 0;
         final boolean sparesKept = core.shares.sparesKept(function);
-        // From the same worker each time, to meet the one that retires already.
+        // Always begin at the same worker, so as to find a sandbox that is already retiring.
         for (int i = 0; i < size && looked < MAX_WORKERS; i++) {
             final int worker = state.candidates.get((function + i) % size);
             core.steps.takeNodes(1);
@@ -83,7 +83,10 @@ final class SharedEviction {
         return isGoing(sandbox) ? 0 : state.slots.held(sandbox);
     }
 
-    /** Room is gathered piece by piece only from other tenants: its own would take it back. */
+    /**
+     * Returns whether retiring the sandbox helps: it frees enough, or is another tenant's. Capacity
+     * freed piece by piece within one tenant would be taken back by that tenant.
+     */
     private boolean isOfUse(final int sandbox, final int worker, final int function) {
         final long roomMb =
                 (long) workers.get(worker, WorkerTable.MEMORY_MB)
@@ -95,8 +98,8 @@ final class SharedEviction {
     }
 
     /**
-     * The other has no sandbox, misses provisioned ones, or gets no more memory for its weight than
-     * is left to this one.
+     * Returns whether the sandbox must yield to the other function, which has no sandbox, lacks
+     * provisioned ones, or would still have no more memory per tenant weight afterwards.
      */
     private boolean givesWay(final int sandbox, final int other) {
         final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);

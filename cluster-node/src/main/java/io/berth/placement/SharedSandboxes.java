@@ -12,14 +12,12 @@ import io.berth.placement.state.Slots;
 import io.berth.placement.state.WorkerTable;
 
 /**
- * Sandboxes with several slots (rules 52 to 54): which one takes the next call, and how one ends
- * without harm to the calls in it.
- *
- * <p>Those that have room stand at the head of the busy list of their function, the fullest first.
- * So the least used one gets nothing and runs empty.
+ * Manages sandboxes with several slots (rules 52 to 54): their order and graceful retirement.
+ * Sandboxes with a free slot head their function's busy list, fullest first, so that the least used
+ * one gets no calls and becomes idle.
  */
 final class SharedSandboxes {
-    /** A sandbox is put in order among so many. */
+    /** Maximum number of list entries examined when sorting a sandbox into the busy list. */
     private static final int MAX_ORDERED = 64;
 
     private final PlacementCore core;
@@ -38,13 +36,13 @@ final class SharedSandboxes {
 
     // ---- starts
 
-    /** A worker that has not sent BookingUse may be of a version that can't share a sandbox. */
+    /** Returns whether the worker can host the function. Sharing needs booking support. */
     boolean mayStartOn(final int worker, final int function) {
         return functions.perSandbox(function) == 1
                 || state.workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 1;
     }
 
-    /** A new sandbox gets the slots that its function asks for. */
+    /** Records whether a new sandbox is shared, and the worker's largest slot count. */
     void starts(final int sandbox, final int function, final int worker) {
         final int more = functions.get(function, FunctionTable.MORE_SLOTS);
         table.set(sandbox, SandboxTable.SHARED, more > 0 ? 1 : 0);
@@ -53,14 +51,14 @@ final class SharedSandboxes {
         }
     }
 
-    // ---- room
+    // ---- free slots
 
-    /** Whether the sandbox, or -1, is listed as busy with room. */
+    /** Returns whether the sandbox is listed as busy with a free slot; false for -1. */
     boolean hasRoom(final int sandbox) {
         return sandbox != NONE && table.get(sandbox, SandboxTable.POOLED) == HAS_ROOM;
     }
 
-    /** Lists a busy shared sandbox by the slots that it has left. */
+    /** Repositions a busy shared sandbox in the busy list by its number of held slots. */
     void relist(final int sandbox) {
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         final int held = slots.held(sandbox);
@@ -96,11 +94,9 @@ final class SharedSandboxes {
         }
     }
 
-    // ---- ends
+    // ---- retirement
 
-    /**
-     * The sandbox serves nobody again. It is stopped at once, unless calls in it may still finish.
-     */
+    /** Takes the sandbox out of service. A shared sandbox first finishes its running calls. */
     void retire(final int sandbox) {
         if (!table.isShared(sandbox)
                 || table.get(sandbox, SandboxTable.STATE) != BUSY

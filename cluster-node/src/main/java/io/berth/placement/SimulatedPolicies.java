@@ -1,14 +1,13 @@
 package io.berth.placement;
 
 /**
- * Policies that a cell does not have, put in place of its own. Only the day simulator uses this, to
- * compare: they are no part of the state, so a cluster must not decide by them.
+ * Replacement policies that only the day simulator uses, for comparison. They are not part of the
+ * replicated state, so a real cluster must not use them.
  *
- * @param placement chooses the worker of a new sandbox; null: the cell's policy does.
- * @param evictsLeastRecentlyUsed whether the idle sandbox that was used longest ago makes way where
- *     memory is short, not the one of least worth.
+ * @param placement chooses the worker for a new sandbox, or null for the cluster's policy.
+ * @param evictsLeastRecentlyUsed whether to evict by LRU instead of {@link GreedyDual}.
  */
 public record SimulatedPolicies(ColdPlacementPolicy placement, boolean evictsLeastRecentlyUsed) {
-    /** Everything as the cell decides it. */
+    /** No replacements: the cluster's own policies apply. */
     public static final SimulatedPolicies NONE = new SimulatedPolicies(null, false);
 }

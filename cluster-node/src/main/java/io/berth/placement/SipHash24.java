@@ -1,15 +1,10 @@
 package io.berth.placement;
 
-/**
- * SipHash-2-4 of whole 64-bit words, for the resume secrets of clients: no one without the logged
- * key can make one.
- */
+/** SipHash-2-4 over 64-bit words, which derives clients' resume secrets from the cluster's key. */
 final class SipHash24 {
     private SipHash24() {}
 
-    /**
-     * @return the hash of the 24 bytes of three words, little-endian, under a 128-bit key.
-     */
+    /** Returns the hash of three little-endian words under a 128-bit key. */
     static long hash(
             final long keyLow, final long keyHigh, final long a, final long b, final long c) {
         final Rounds rounds = new Rounds(keyLow, keyHigh);

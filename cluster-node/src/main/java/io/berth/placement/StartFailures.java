@@ -11,29 +11,28 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.SandboxKind;
 
 /**
- * What failed starts lead to: the function backs off and tries elsewhere first; a worker on which
- * starts fail in a row is suspect for a while and gets a start only where no other worker fits, one
- * at a time. A function that has failed on two workers since its last good start, or whose worker
- * says that it can't start, is at fault itself and speaks against none; what it counted against the
- * first is taken back.
+ * Handles failed sandbox starts. The function backs off and prefers another worker. A worker with
+ * consecutive failures becomes <em>suspect</em> for a while: it gets starts only if no other worker
+ * fits, one at a time. A function that fails on two workers, or fails permanently, is blamed
+ * itself, and its failures no longer count against workers.
  *
- * <p>Where workers say that a start can't mend itself, nobody waits for another: after a few in a
- * row invocations are rejected at once, and one start is tried each time that the pause is over.
+ * <p>After a few permanent failures the function is <em>hopeless</em>: its invocations are rejected
+ * immediately, and one start is tried after each backoff.
  */
 public final class StartFailures {
-    /** Passes of a search for a worker, each with fewer scruples than the one before. */
+    /** Number of passes in a worker search; each avoids fewer workers than the previous one. */
     static final int PASSES = 3;
 
     private static final long FIRST_BACKOFF_NS = 100_000_000L;
     private static final long MAX_BACKOFF_NS = 5_000_000_000L;
 
-    /** Told apart from the longest pause of a function that may mend itself. */
+    /** Backoff of a hopeless function, distinguishable from the longest ordinary backoff. */
     private static final long HOPELESS_BACKOFF_NS = MAX_BACKOFF_NS + 1;
 
-    /** By then they were tried on several workers, where there are. */
+    /** Failed starts after which a function is hopeless; enough to have tried several workers. */
     private static final int HOPELESS_STARTS = 3;
 
-    /** Low bits of a worker's id: its index and some of its generation. */
+    /** Selects a worker ID's index and part of its generation. */
     private static final long WORKER_MASK = 0x7FFF_FFFFL;
 
     private static final int INDEX_MASK = CellIds.MAX_INDICES - 1;
@@ -50,12 +49,9 @@ public final class StartFailures {
         this.workers = state.workers;
     }
 
-    // ---- for the choice of a worker
+    // ---- queries for choosing a worker
 
-    /**
-     * @return how many passes a search for a worker for this function can need: 1 where there is no
-     *     one to avoid.
-     */
+    /** Returns how many passes a worker search may need: 1 if there is no worker to avoid. */
     int passes(final int function) {
         if (state.fleet.hasSuspects() || state.cpu.faulty() > 0) {
             return PASSES;
@@ -64,13 +60,13 @@ public final class StartFailures {
     }
 
     /**
-     * @param pass 0: suspect workers and the one of the function's last failed start are passed
-     *     over; 1: suspect workers only; 2: suspect workers get one start at a time.
-     * @return whether a start of the function must not go to the worker in this pass.
+     * Returns whether this pass must skip the worker. Pass 0 skips suspect workers and the one
+     * where the function last failed, pass 1 only suspect ones, and pass 2 allows them one start
+     * each.
      */
     boolean isAvoided(final int function, final int worker, final int pass) {
         if (isFaultyFor(function, worker) && state.cpu.faulty() < state.candidates.size()) {
-            return true; // It is tried only if all are faulty, so that the caller learns the cause.
+            return true; // Tried only if all workers are faulty, so the caller learns the cause.
         }
         if (isSuspectFor(function, worker)) {
             return pass < PASSES - 1 || workers.get(worker, WorkerTable.STARTING) > 0;
@@ -88,22 +84,17 @@ public final class StartFailures {
         return isSuspect(worker) || isFaultyFor(function, worker);
     }
 
-    /** Only processes need the disk and the launcher that a fault of the host concerns. */
+    /** Returns whether the worker's host fault affects the function. It affects only processes. */
     private boolean isFaultyFor(final int function, final int worker) {
         return workers.get(worker, WorkerTable.FAULTY) == 1
                 && functions.get(function, FunctionTable.KIND) == SandboxKind.PROCESS.value();
     }
 
-    /**
-     * @return whether the function pauses after a failed start.
-     */
     boolean isBackingOff(final int function) {
         return state.nowNs() < functions.get(function, FunctionTable.BACKOFF_UNTIL_NS);
     }
 
-    /**
-     * @return whether nothing serves the function and the next start is not worth waiting for.
-     */
+    /** Returns whether the function has no sandbox and is backing off from permanent failures. */
     boolean isHopeless(final int function) {
         return functions.get(function, FunctionTable.BACKOFF_NS) == HOPELESS_BACKOFF_NS
                 && isBackingOff(function)
@@ -113,9 +104,9 @@ public final class StartFailures {
                         == 0;
     }
 
-    // ---- what happens
+    // ---- events
 
-    /** A worker says why a start failed there, before or after its event. */
+    /** Handles a worker's explanation of a failed start, sent before or after the failure event. */
     public void told(
             final long sessionId,
             final long functionId,
@@ -152,17 +143,14 @@ public final class StartFailures {
         }
     }
 
-    /** Nobody waits for what is hopeless. */
+    /** Schedules the rejection of queued calls if the function is hopeless. */
     void markHopeless(final int function) {
         if (functions.get(function, FunctionTable.QUEUED) > 0 && isHopeless(function)) {
             core.scheduler.mark(function);
         }
     }
 
-    /**
-     * The start of a sandbox failed, or no word of it came in time. One of a former version of its
-     * function says nothing of the newest.
-     */
+    /** Records a failed or timed-out start, unless the sandbox is of an earlier revision. */
     void failed(final int sandbox) {
         if (core.sandboxes.isFormer(sandbox)) {
             return;
@@ -193,7 +181,7 @@ public final class StartFailures {
         }
     }
 
-    /** Starts that fail together, while the function pauses already, double its pause once. */
+    /** Doubles the function's backoff. Called once for starts that fail together. */
     private void backOff(final int function) {
         final long before = functions.get(function, FunctionTable.BACKOFF_NS);
         final long doubled = before == 0 ? FIRST_BACKOFF_NS : before * 2;
@@ -204,9 +192,8 @@ public final class StartFailures {
     }
 
     /**
-     * The function is at fault itself: what it has counted against a worker no longer counts. What
-     * a good start there has cleared already does not count: it is not taken from what others have
-     * counted since.
+     * Withdraws the failures that the function counted against a worker, unless a successful start
+     * there has already cleared them.
      */
     private void takeBack(final int function, final int name) {
         final int worker = name & INDEX_MASK;
@@ -246,7 +233,7 @@ public final class StartFailures {
         }
     }
 
-    /** The start of a sandbox went well: its worker is cleared, and its function. */
+    /** Clears the failure counts of worker and function after a successful start. */
     void succeeded(final int sandbox) {
         final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
         if (!core.sandboxes.isFormer(sandbox)) {
@@ -259,7 +246,7 @@ public final class StartFailures {
         clear(worker);
     }
 
-    /** The function starts over: after a good start, or as a new version. */
+    /** Resets the function's failures, after a successful start or for a new revision. */
     void forgive(final int function) {
         functions.set(function, FunctionTable.BACKOFF_NS, 0);
         functions.set(function, FunctionTable.BACKOFF_UNTIL_NS, 0);
@@ -269,13 +256,13 @@ public final class StartFailures {
         functions.set(function, FunctionTable.BLAMED, 0);
     }
 
-    /** The suspicion is over by time: the worker takes as many starts again as any other. */
+    /** Ends the worker's time as a suspect, so that it gets starts normally again. */
     void onTimer(final int worker) {
         state.fleet.suspectsChanged(-1);
         core.scheduler.capacityFreed();
     }
 
-    /** Before the record of the worker is freed. */
+    /** Cancels the worker's suspect timer. Must precede freeing the worker's record. */
     void cancelTimer(final int worker) {
         if (state.deadlines.isSet(DeadlineQueue.SUSPECT, worker)) {
             state.deadlines.cancel(DeadlineQueue.SUSPECT, worker);
@@ -290,7 +277,7 @@ public final class StartFailures {
         state.deadlines.set(DeadlineQueue.SUSPECT, worker, atNs);
     }
 
-    /** Another worker that takes the index later has another name. */
+    /** Returns a short ID that distinguishes the worker from later users of its index. */
     private int nameOf(final int worker) {
         return (int) (state.workerId(worker) & WORKER_MASK);
     }

@@ -5,85 +5,58 @@ import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.view.CallJournal;
 
-/**
- * The state machine as the clustered service sees it: commands in, a snapshot out and in, and what
- * to publish of it.
- */
+/** The state machine as seen by the clustered service: commands, snapshots and metrics. */
 public interface StateMachine {
     PlacementCommands commands();
 
-    /**
-     * @return whether the cell has its settings.
-     */
+    /** Returns whether the cluster has received its settings. */
     boolean initialised();
 
-    /**
-     * @return how many log entries have been applied.
-     */
+    /** Returns the number of log entries applied. */
     long entries();
 
-    /**
-     * @return digest over every entry and output so far (rule 37).
-     */
+    /** Returns the digest of all entries and outputs so far (rule 37). */
     long rollingDigest();
 
-    /**
-     * @return the cell epoch in force (rule 2); 0 before the cell has settings.
-     */
+    /** Returns the current cluster epoch (rule 2), or 0 before initialisation. */
     int cellEpoch();
 
-    /**
-     * @return Hellos since the last raise of the epoch that showed numbers never issued: each
-     *     proves that the state went back (rule 2).
-     */
+    /** Returns how many Hellos have proved a state regression since the last raise (rule 2). */
     long provenBack();
 
-    /**
-     * @return whether any call waits.
-     */
+    /** Returns whether any call is queued. */
     boolean hasQueued();
 
-    /**
-     * @return whether nothing is issued: the state was restored and its epoch not yet raised, or a
-     *     raise is under way.
-     */
+    /** Returns whether the cluster issues no IDs until an epoch raise completes. */
     boolean held();
 
-    /**
-     * @return what the cell decides by, see {@link FeatureLevel}.
-     */
+    /** Returns the {@link FeatureLevel} in force. */
     int featureLevel();
 
-    /** Slots that bookings hold. */
+    /** Returns the number of slots held by bookings. */
     int bookingsHeld();
 
-    /** Bookings that were running most of the time when their workers last told. */
+    /** Returns the number of bookings that were mostly busy in their workers' last reports. */
     int bookingsRunning();
 
-    /** Runs under bookings that have ended, as far as their workers have told. */
+    /** Returns the number of finished booked runs that workers have reported. */
     long bookedRuns();
 
-    /** From now on takes notes of calls, which changes no decision. */
+    /** Starts recording calls in a journal, which affects no decision. */
     CallJournal keepJournal();
 
-    /** Null where there is no such function. */
+    /** Returns the name of the function's tenant, or null if the function is unknown. */
     String tenantOfFunction(long functionId);
 
-    /** Null where no such invocation is open. */
+    /** Returns the name of the invocation's tenant, or null if the invocation is not open. */
     String tenantOfInvocation(long invocationId);
 
-    /** Negative where there is no such worker, or it has no session. */
+    /** Returns the worker's session ID; negative if the worker is unknown or has no session. */
     long sessionOfWorker(long workerId);
 
-    /**
-     * Writes everything; the sink gets whole records in order.
-     *
-     * @param logPosition kept in the header.
-     */
+    /** Writes a snapshot as a sequence of whole records, with the log position in its header. */
     void saveTo(SnapshotSink sink, long logPosition);
 
-    /**
-     * @return a loader into this state, which must not have seen an entry yet.
-     */
+    /** Returns a snapshot loader. The state machine must not have applied any entry yet. */
     SnapshotLoader loader();
 }

@@ -15,18 +15,15 @@ import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.SweepKind;
 import io.berth.placement.state.WorkerTable;
 
-/**
- * Work over many sandboxes or request slots, a bounded number in each entry, with its cursors in
- * the state (rule 34).
- */
+/** Spreads work on many sandboxes or request slots over several log entries (rule 34). */
 final class Sweeps {
-    /** Sandboxes looked at in one entry, most of which stay as they are. */
+    /** Maximum number of sandboxes that one run examines. */
     private static final int MAX_STEPS = 256;
 
-    /** Commands of a dead worker that are dropped in one step. */
+    /** Number of a dead worker's commands that one step drops. */
     private static final int COMMANDS_OF_ONE = 16;
 
-    /** A sandbox that stays as it is counts as so many nodes of a search. */
+    /** Budget cost, in search nodes, of examining a sandbox. */
     private static final int VISITED_NODES = 32;
 
     private static final int MAX_CLIENTS = 4;
@@ -50,10 +47,7 @@ final class Sweeps {
                 || core.cellPolicy.hasWork();
     }
 
-    /**
-     * Starts a sweep over the sandboxes of a worker; one that is under way starts again, which
-     * harms none of them.
-     */
+    /** Starts a sweep over the worker's sandboxes, or restarts a running one, which is harmless. */
     void add(final int worker, final int what) {
         if (workers.get(worker, WorkerTable.SWEEP) == 0) {
             state.workerSweeps.addLast(CELL, worker);
@@ -150,12 +144,14 @@ final class Sweeps {
             core.sandboxes.stop(sandbox);
         } else if (sandboxes.get(sandbox, SandboxTable.STATE) == SandboxTable.BUSY
                 && !state.isInUse(worker)) {
-            // It is expected for nobody any more: whoever counted on it may start another.
+            // Calls that were waiting for this sandbox may now need another start.
             core.scheduler.mark(sandboxes.get(sandbox, SandboxTable.FUNCTION));
         }
     }
 
-    /** A sweep lags: what it was started for may be taken back. */
+    /**
+     * Returns whether to stop the sandbox, rechecking the sweep's reason, which may have lapsed.
+     */
     private boolean isToGo(final int worker, final int sandbox, final int what) {
         final int current = sandboxes.get(sandbox, SandboxTable.STATE);
         if ((what & STOP_STALE) != 0
@@ -179,10 +175,7 @@ final class Sweeps {
         return current == SandboxTable.IDLE || current == SandboxTable.STARTING;
     }
 
-    /**
-     * A dead worker's sandbox: the owner of a run is told LOST, a held slot stays counted (rule
-     * 26), the rest is dropped.
-     */
+    /** Handles a dead worker's sandbox: its calls become LOST, held slots still count (rule 26). */
     private void bury(final int worker, final int sandbox) {
         for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
             final int invocation = state.slots.holder(slot);

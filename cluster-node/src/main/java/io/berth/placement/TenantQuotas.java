@@ -8,15 +8,15 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
 
 /**
- * The quotas of tenants (rule 61). No sandbox starts that would take the memory of all sandboxes of
- * its tenant above the quota; idle sandboxes of the tenant's other functions make way for it. The
- * quota of code is only stored here, and the nodes' code stores enforce it.
+ * Enforces tenants' memory quotas (rule 61). A sandbox that would exceed the quota does not start
+ * until idle sandboxes of the tenant's other functions have been stopped. The code quota is only
+ * stored here; the nodes' code stores enforce it.
  */
 final class TenantQuotas {
-    /** Idle sandboxes that are looked at for one function in an entry. */
+    /** Maximum number of idle sandboxes examined for one function per log entry. */
     private static final int MAX_LOOKED_AT = 32;
 
-    /** A function at the quota is tried again after this, whatever else wakes it. */
+    /** Retry interval for a function that is blocked by the quota. */
     private static final long RETRY_NS = 1_000_000_000L;
 
     private final PlacementCore core;
@@ -33,10 +33,7 @@ final class TenantQuotas {
         this.idleFunctions = state.idleFunctions;
     }
 
-    /**
-     * Sets each quota that is not negative; 0 removes it. A new memory quota takes one pass over
-     * the functions, as it is one operator's command.
-     */
+    /** Sets the tenant's quotas: 0 removes a quota, a negative value leaves it unchanged. */
     void set(final int tenant, final int memoryQuotaMb, final int codeQuotaMb) {
         if (codeQuotaMb >= 0) {
             tenants.set(tenant, TenantTable.CODE_QUOTA_MB, codeQuotaMb);
@@ -67,7 +64,7 @@ final class TenantQuotas {
         return tenants.get(tenantOf(function), TenantTable.MEMORY_QUOTA_MB);
     }
 
-    /** The memory that the sandboxes of its tenant would have with one more of the function. */
+    /** Returns the tenant's memory use with one more sandbox of the function. */
     long neededMb(final int function) {
         return tenants.get(tenantOf(function), TenantTable.USED_MB) + memoryMb(function);
     }
@@ -77,7 +74,7 @@ final class TenantQuotas {
         return quotaMb(function) == 0 || neededMb(function) <= quotaMb(function);
     }
 
-    /** Whether it would, if the idle and stopping sandboxes of the tenant were gone. */
+    /** Returns whether the quota would allow a start without the idle and stopping sandboxes. */
     boolean admitsWithoutIdle(final int function) {
         return quotaMb(function) == 0
                 || memoryMb(function)
@@ -85,14 +82,12 @@ final class TenantQuotas {
                                 + tenants.get(tenantOf(function), TenantTable.IDLE_MB);
     }
 
-    /**
-     * Whether only the end of a booking or a run of another function can make the quota admit it.
-     */
+    /** Returns whether the quota can allow a start only after a booking or run has ended. */
     boolean awaitsBusy(final int function) {
         return !admitsWithoutIdle(function) && memoryMb(function) <= quotaMb(function);
     }
 
-    /** Whether the tenant has more than a lowered quota, even without what is stopping. */
+    /** Returns whether the tenant exceeds a lowered quota, not counting stopping sandboxes. */
     boolean isExceeded(final int function) {
         return quotaMb(function) > 0 && leftAfterStopsMb(function) < 0;
     }
@@ -104,7 +99,7 @@ final class TenantQuotas {
                 + tenants.get(tenant, TenantTable.STOPPING_MB);
     }
 
-    /** Returns how many of these starts the quota allows now, and makes room for the others. */
+    /** Returns how many of these starts the quota allows now, and frees memory for the rest. */
     long allow(final int function, final long starts) {
         if (quotaMb(function) == 0 || starts <= 0) {
             return starts;
@@ -140,21 +135,21 @@ final class TenantQuotas {
             if (other != function && idle != NONE && mayGo(idle, other)) {
                 core.sandboxes.stop(idle);
             } else {
-                // The next search then begins with those that this one has not reached.
+                // Rotate the list, so that the next search begins with unexamined functions.
                 idleFunctions.remove(tenant, other);
                 idleFunctions.addLast(tenant, other);
             }
         }
     }
 
-    /** A sandbox that was started for a waiting call serves that call first. */
+    /** Returns whether the sandbox may stop. A new one must first serve its waiting call. */
     private boolean mayGo(final int idle, final int function) {
         return !core.provisioned.mayBeHeld(idle)
                 && (state.sandboxes.used(idle) > 0
                         || functions.get(function, FunctionTable.QUEUED) == 0);
     }
 
-    /** Whether a call without {@code mayWait} can count on idle sandboxes to make room for it. */
+    /** Stops idle sandboxes to free quota for one start, and returns whether that will suffice. */
     boolean makesRoomAtOnce(final int function) {
         allow(function, 1);
         return leftAfterStopsMb(function) >= memoryMb(function);
@@ -171,7 +166,7 @@ final class TenantQuotas {
         }
     }
 
-    /** The function has one idle sandbox more (1) or less (-1), which its count includes. */
+    /** Updates the list of functions with idle sandboxes after the idle count changed by ±1. */
     void idleChanged(final int function, final int by) {
         if (quotaMb(function) > 0) {
             final int idle = functions.get(function, FunctionTable.IDLE);
@@ -183,7 +178,7 @@ final class TenantQuotas {
         }
     }
 
-    /** A sandbox of the function is idle or gone, which those that wait at the quota can use. */
+    /** Wakes the functions that wait for quota after a sandbox became idle or was removed. */
     void roomAppeared(final int function) {
         if (quotaMb(function) > 0) {
             core.scheduler.tenantSlotFreed(tenantOf(function));

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * What operators ask about versions and aliases. A change names the revision that it was made for,
- * so that of two at a time one is refused, and a repeat changes nothing more.
+ * Handles operator requests for versions and aliases. Each change names the revision it is based
+ * on, so one of two concurrent changes is rejected and a retry is idempotent.
  */
 public final class VersionOperators {
     static final int PAGE_FIXED_BYTES = 65;
@@ -54,7 +54,7 @@ public final class VersionOperators {
         guarded(deploy.guard(), settings.tenant(), settings.name(), base -> deploy(base, deploy));
     }
 
-    /** Makes every check before the first change. */
+    /** Deploys the function atomically: all checks precede the first change. */
     private RejectReason deploy(final int before, final DeployFunction deploy) {
         final FunctionSettings settings = deploy.settings();
         if (!Limits.isIn(deploy.perSandbox(), 0, Limits.MAX_PER_SANDBOX)) {

@@ -14,8 +14,8 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.Qualifier;
 
 /**
- * Published versions, and the way back to what a function ran before. A version is a function of
- * its own, NAME:N. What it runs never changes, and its limits follow those of NAME.
+ * Manages published versions and rollback. A version is stored as a separate function, NAME:N,
+ * whose code and sandbox settings are immutable and whose limits follow those of NAME.
  */
 final class Versions {
     private final PlacementCore core;
@@ -32,14 +32,14 @@ final class Versions {
         deployments = state.deployments;
     }
 
-    /** The function is about to run something else. */
+    /** Saves the function's current deployment for rollback, before a new one replaces it. */
     void beforeDeployment(final int function) {
         if (!state.level.isAtLeast(2)) {
             return;
         }
         functions.set(function, FunctionTable.DEPLOYED_AT_NS, state.time.timestampNs());
         if (functions.get(function, FunctionTable.KIND) == SandboxKind.NONE.value()) {
-            return; // it is new
+            return; // a new function has no previous deployment
         }
         final int row = index.deployment(function);
         deployments.set(
@@ -66,7 +66,7 @@ final class Versions {
                 functions.get(function, FunctionTable.MORE_SLOTS));
     }
 
-    /** Settings or aliases of the function are others: its versions follow. */
+    /** Propagates changed limits or aliases of a function to its versions. */
     void changed(final int base) {
         if (!state.level.isAtLeast(2) || functions.isVersion(base)) {
             return;
@@ -127,16 +127,16 @@ final class Versions {
                 version,
                 functions.get(base, FunctionTable.TENANT),
                 withLimitsOf(base, settings, settings.name() + ':' + number, 0));
-        // From here on what waits for its reservation may get a slot from another record.
+        // The reservation is now shared, so a version's freed slot can serve queued calls.
         core.scheduler.mark(base);
         return RejectReason.NONE;
     }
 
     /**
-     * Returns whether {@link #publish} would succeed after the function got these settings.
+     * Returns whether {@link #publish} would succeed after applying these settings.
      *
-     * @param base -1 if the function is about to be created.
-     * @param perSandbox 0 if it stays as it is.
+     * @param base the function, or -1 if it is about to be created.
+     * @param perSandbox the new slots per sandbox, or 0 if unchanged.
      */
     boolean canPublish(final int base, final FunctionSettings settings, final int perSandbox) {
         if (hasRoomForVersion(base, settings)) {
@@ -172,7 +172,7 @@ final class Versions {
         return versions < Qualifier.MAX_VERSIONS && !functions.isFull() && nextNumber(base) != 0;
     }
 
-    /** Passes over numbers whose names are those of ordinary functions; 0: none was found. */
+    /** Returns the next version number whose NAME:N no ordinary function uses, or 0 if none. */
     int nextNumber(final int base) {
         return nextNumber(
                 state.tenants.get(functions.get(base, FunctionTable.TENANT), TenantTable.NAME),
@@ -206,7 +206,7 @@ final class Versions {
         return RejectReason.NONE;
     }
 
-    /** A function takes its aliases and versions with it. */
+    /** Deletes a function's aliases and versions; for a version, bumps its function's revision. */
     void beforeDelete(final int function) {
         if (functions.isVersion(function)) {
             revise(functions.baseOf(function));
@@ -223,14 +223,14 @@ final class Versions {
         }
     }
 
-    // ---- the way back
+    // ---- rollback
 
     boolean hasFormer(final int function) {
         return deployments.get(index.deployment(function), DeploymentTable.FORMER_KIND)
                 != SandboxKind.NONE.value();
     }
 
-    /** Deploys what a version runs; given the function itself, what that ran before. */
+    /** Redeploys the given version or, given the function itself, its previous deployment. */
     RejectReason rollBack(final int to) {
         final int base = functions.baseOf(to);
         if (to == base && !hasFormer(base)) {
@@ -275,7 +275,7 @@ final class Versions {
 
     // ---- provisioned sandboxes
 
-    /** Of the settings of a version only its provisioned sandboxes can be changed. */
+    /** Updates a version's provisioned concurrency, and rejects a change to any other setting. */
     RejectReason put(final int version, final FunctionSettings settings) {
         final int base = functions.baseOf(version);
         final int sandboxes = settings.provisionedConcurrency();
@@ -305,7 +305,7 @@ final class Versions {
         return reason;
     }
 
-    /** All of a function together keep no more sandboxes started than calls may be in flight. */
+    /** Checks that a function's total provisioned sandboxes stay within its concurrency limit. */
     RejectReason refusalOf(final int base, final int before, final int wanted) {
         if (!Limits.isIn(wanted, 0, Limits.MAX_SCALE_UP)) {
             return RejectReason.INVALID_ARGUMENT;
@@ -320,14 +320,14 @@ final class Versions {
                 : RejectReason.NONE;
     }
 
-    /** Without those that aliases bring. */
+    /** Returns the provisioned concurrency set directly, excluding that of aliases. */
     int ownProvisioned(final int function) {
         return functions.isVersion(function)
                 ? deployments.get(index.deployment(function), DeploymentTable.PROVISIONED)
                 : functions.get(function, FunctionTable.PROVISIONED);
     }
 
-    /** Sum over the versions of the function. */
+    /** Returns the total provisioned concurrency of the function's versions. */
     long provisioned(final int base) {
         long sum = 0;
         for (int v = index.nextLive(base); v != NONE; v = index.nextLive(v)) {

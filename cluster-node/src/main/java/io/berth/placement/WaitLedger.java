@@ -10,15 +10,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Adds up how long the queue of each function has waited for each cause. What a call waited for is
- * the difference between two readings, so a change of cause costs the same for a queue of any
- * length. It belongs to the {@link CallJournal}: its size is fixed, and no decision reads it.
+ * Accumulates how long each function's queue has waited for each cause. A call's wait is the
+ * difference between two readings, so the cost is independent of queue length. The ledger belongs
+ * to the {@link CallJournal}, has a fixed size, and affects no decision.
  */
 public final class WaitLedger {
-    /** A power of two. Of two waiting functions that meet in one account, the first keeps it. */
+    /** Number of accounts, a power of two. If two waiting functions collide, the first wins. */
     private static final int ACCOUNTS = 1_024;
 
-    /** The concurrency limits come first. */
+    /** The tracked wait causes, beginning with the concurrency limits. */
     private static final List<RejectReason> CAUSES =
             List.of(
                     RejectReason.TENANT_CONCURRENCY,
@@ -38,11 +38,11 @@ public final class WaitLedger {
     private static final int START_SLOT = CAUSES.indexOf(RejectReason.NO_START_SLOT);
     private static final int NO_CAUSE = -1;
 
-    /** The totals of one account at one moment. Reused. */
+    /** A reusable snapshot of one account's totals. */
     public static final class Reading {
         private final long[] totalNs = new long[CAUSES.size()];
 
-        /** Of the account; 0 if the function had none. */
+        /** The account's serial number, or 0 if the function had no account. */
         private long serial;
 
         public void clear() {
@@ -71,7 +71,7 @@ public final class WaitLedger {
         Arrays.setAll(accounts, i -> new Account());
     }
 
-    /** Records what the queue of the function waits for from now on. */
+    /** Records the current wait cause of the function's queue. */
     public void observe(final int function) {
         final boolean waits = queued(function) > 0;
         final Account account = waits ? open(function) : find(function);
@@ -99,11 +99,11 @@ public final class WaitLedger {
     }
 
     /**
-     * Writes into the note how long its call has waited for CPU and for a start slot, and which
-     * cause held it longest. It leaves the note as it is if the function had no account.
+     * Fills in the call's waits for CPU and for a start slot, and its longest wait cause. Does
+     * nothing if the function had no account.
      *
-     * @param start taken when the call's new sandbox was started, or null. From then on only a
-     *     concurrency limit could hold this call; other causes concerned the calls behind it.
+     * @param start the reading taken when the call's new sandbox was started, or null. After that,
+     *     only concurrency limits count, as other causes concern later calls.
      */
     public void explain(
             final int function, final Reading arrival, final Reading start, final CallNote note) {
@@ -132,7 +132,7 @@ public final class WaitLedger {
         note.limitAllowed = wasHeld ? account.limitAllowed[longest] : 0;
     }
 
-    /** How long the function's queue has waited for CPU since the reading; 0 if it is not known. */
+    /** Returns how long the queue has waited for CPU since the reading, or 0 if unknown. */
     public long cpuWaitNs(final int function, final Reading since) {
         final Account account = find(function);
         return account == null || account.serial != since.serial
@@ -140,13 +140,13 @@ public final class WaitLedger {
                 : totalNs(account, CPU) - since.totalNs[CPU];
     }
 
-    /** The calls of the function that wait for this cause now. */
+    /** Returns how many of the function's calls are waiting for this cause. */
     public int queuedFor(final int function, final RejectReason cause) {
         final Account account = find(function);
         return account != null && account.cause == CAUSES.indexOf(cause) ? queued(function) : 0;
     }
 
-    /** The calls of all functions that wait for this cause now. */
+    /** Returns how many calls of all functions are waiting for this cause. */
     public int queuedFor(final RejectReason cause) {
         final int wanted = CAUSES.indexOf(cause);
         int calls = 0;
@@ -173,7 +173,7 @@ public final class WaitLedger {
         return account.functionId == state.functionId(function) ? account : null;
     }
 
-    /** Returns null while another function with waiting calls has the account. */
+    /** Returns the function's account, or null if another waiting function occupies it. */
     private Account open(final int function) {
         final Account account = accounts[function & ACCOUNTS - 1];
         if (account.functionId != state.functionId(function)) {

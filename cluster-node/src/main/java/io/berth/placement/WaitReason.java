@@ -7,7 +7,7 @@ import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.schemas.protocol.RejectReason;
 
-/** Why an invocation waits: told at its deadline, and to an operator who asks. */
+/** Determines why an invocation is waiting, for deadline rejections and operator queries. */
 public final class WaitReason {
     private final PlacementCore core;
     private final PlacementState state;
@@ -21,16 +21,12 @@ public final class WaitReason {
         this.functions = state.functions;
     }
 
-    /**
-     * @return what a queued invocation waits for now.
-     */
+    /** Returns the current reason why a queued invocation is waiting. */
     RejectReason cause(final int invocation) {
         return causeOf(state.invocations.get(invocation, InvocationTable.FUNCTION));
     }
 
-    /**
-     * @return whether a queued invocation waits for a limit, or for room on the workers.
-     */
+    /** Returns whether a queued invocation waits for a limit, a quota or worker capacity. */
     boolean isFull(final int invocation) {
         final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
         return core.limits.blocking(function) != RejectReason.NONE
@@ -38,10 +34,7 @@ public final class WaitReason {
                 || causeOf(function) == RejectReason.NO_CAPACITY;
     }
 
-    /**
-     * What the queue of a function waits for, for observers. Unlike {@link #cause} it takes no
-     * steps: it reads where the scheduler has left the function.
-     */
+    /** Like {@link #cause}, but for observers: reads scheduler state and uses no step budget. */
     public RejectReason atAGlance(final int function) {
         final RejectReason limit = core.limits.blocking(function);
         if (limit != RejectReason.NONE) {
@@ -81,8 +74,8 @@ public final class WaitReason {
     }
 
     /**
-     * Whether a healthy worker has room for the function but no start slot. It takes no steps, and
-     * also holds below feature level 3, where decisions call that a lack of capacity.
+     * Returns whether a healthy worker has capacity for the function but no free start slot. Uses
+     * no step budget, and also works below feature level 3.
      */
     public boolean fitsBehindStarts(final int function) {
         final CapacityIndex index = state.candidates.behindStarts();
@@ -146,10 +139,7 @@ public final class WaitReason {
                 : RejectReason.FAIR_SHARE;
     }
 
-    /**
-     * @return whose limit the cause is: the index of a tenant or the id of a function; 0 where it
-     *     is no one's.
-     */
+    /** Returns the tenant index or function ID that owns the cause's limit, or 0 if neither. */
     long owner(final int invocation, final RejectReason cause) {
         final int function = state.invocations.get(invocation, InvocationTable.FUNCTION);
         switch (cause) {
@@ -165,9 +155,7 @@ public final class WaitReason {
         }
     }
 
-    /**
-     * @return what counts against that limit.
-     */
+    /** Returns the current usage of the cause's limit. */
     public long current(final int invocation, final RejectReason cause) {
         return currentOf(state.invocations.get(invocation, InvocationTable.FUNCTION), cause);
     }
@@ -187,9 +175,7 @@ public final class WaitReason {
         }
     }
 
-    /**
-     * @return what the limit allows.
-     */
+    /** Returns the maximum that the cause's limit allows. */
     public long allowed(final int invocation, final RejectReason cause) {
         return allowedOf(state.invocations.get(invocation, InvocationTable.FUNCTION), cause);
     }

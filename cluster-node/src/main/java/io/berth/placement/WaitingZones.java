@@ -7,12 +7,9 @@ import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 
-/**
- * The zones that the waiting invocations of a function ask for, in the order in which they will be
- * served, so that each start is made where the one asked for it that has none under way.
- */
+/** Iterates over the zones that a function's queued calls request, in serving order. */
 final class WaitingZones {
-    /** So many at the head are passed over; behind them no start looks at zones. */
+    /** Maximum number of calls to skip. Zone requests further back in the queue are ignored. */
     static final int MAX_SKIPPED = 64;
 
     private final PlacementState state;
@@ -24,7 +21,7 @@ final class WaitingZones {
         this.state = state;
     }
 
-    /** Goes to the first one behind those for whom a sandbox is expected already. */
+    /** Moves to the first queued call for which no sandbox is expected yet. */
     void seek(final int function, final long expected, final boolean newestFirst) {
         isNewestFirst = newestFirst;
         priority = 0;
@@ -38,9 +35,7 @@ final class WaitingZones {
         }
     }
 
-    /**
-     * @return the zone that the next one asks for, or {@link Limits#ANY_ZONE}.
-     */
+    /** Returns the zone that the next call requests, or {@link Limits#ANY_ZONE}. */
     int next(final int function) {
         if (invocation == NONE) {
             return Limits.ANY_ZONE;

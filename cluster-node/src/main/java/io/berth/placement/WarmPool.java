@@ -9,7 +9,7 @@ import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.wire.CpuLoad;
 
-/** Finds the started sandbox that serves next. */
+/** Chooses the warm sandbox for a function's next call. */
 public final class WarmPool {
     private static final int MAX_POOL_STEPS = 64;
     private static final int MAX_COMPARED = 32;
@@ -26,10 +26,9 @@ public final class WarmPool {
     }
 
     /**
-     * @return the fullest sandbox of the function that has room, else the most recently used idle
-     *     one, or -1. Either is on an ACTIVE worker, and in the zone asked for where such a one is
-     *     among the first {@value #MAX_COMPARED}. If its worker has no free core, the least loaded
-     *     of those is taken instead (rule 56).
+     * Returns the fullest shared sandbox with a free slot, else the most recently used idle one, or
+     * -1. Prefers the requested zone among the first {@value #MAX_COMPARED}. If the chosen worker
+     * has no free core, returns the least loaded of those sandboxes instead (rule 56).
      */
     int take(final int function, final int zone) {
         final boolean isShared = state.functions.perSandbox(function) > 1;
@@ -58,7 +57,7 @@ public final class WarmPool {
         return taken;
     }
 
-    /** For observers: whether load made the last {@link #take} pass over the preferred sandbox. */
+    /** Returns whether CPU load made the last {@link #take} skip the preferred sandbox. */
     public boolean wasByLoad() {
         return wasByLoad;
     }
@@ -75,7 +74,7 @@ public final class WarmPool {
     }
 
     /**
-     * The first sandbox with a free core, else the least loaded; the more recently used of equals.
+     * Returns the first sandbox with a free core, else the least loaded; ties go to the earlier.
      */
     private int leastLoaded(final IndexList list, final int from, final int soFar, final int zone) {
         int best = soFar;
@@ -105,12 +104,12 @@ public final class WarmPool {
         return core.loads.slowdown(sandboxes.get(sandbox, SandboxTable.WORKER));
     }
 
-    /** Whether {@link #take} would give a sandbox that is busy already. */
+    /** Returns whether the function has a busy shared sandbox with a free slot. */
     boolean mayJoin(final int function) {
         return state.functions.perSandbox(function) > 1 && hasAny(state.busy, function);
     }
 
-    /** The busy list goes on with sandboxes that take no call. */
+    /** Returns whether the sandbox accepts calls; those at the end of the busy list do not. */
     private boolean isListed(final int sandbox) {
         return sandbox != NONE && sandboxes.get(sandbox, SandboxTable.POOLED) != 0;
     }
@@ -140,9 +139,7 @@ public final class WarmPool {
                 && !core.sandboxes.isStale(sandbox);
     }
 
-    /**
-     * @return whether one of the first {@value #MAX_POOL_STEPS} could serve now. For inspection.
-     */
+    /** Returns whether the function has a warm sandbox that could serve now. Changes nothing. */
     boolean hasAny(final int function) {
         return mayJoin(function) || hasAny(state.pool, function);
     }

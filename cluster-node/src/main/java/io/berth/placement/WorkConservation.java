@@ -8,10 +8,9 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
 
 /**
- * The statement that no capacity is left unused: once an entry and its sweeps are over, no head of
- * an eligible queue passes limits, tokens, start caps, labels and memory on some worker. A queue is
- * eligible unless it waits for CPU, or its tenant has used its deficit of the round while capacity
- * is gathered. Walks over all functions: for tests and inspection.
+ * Checks work conservation: after a log entry and its sweeps, no eligible queue's next call could
+ * be served. A queue is not eligible if it waits for CPU, or if its tenant has no deficit while
+ * capacity is being gathered. Walks all functions, so use it only for tests and inspection.
  */
 final class WorkConservation {
     private final PlacementCore core;
@@ -24,10 +23,7 @@ final class WorkConservation {
         this.functions = state.functions;
     }
 
-    /**
-     * @return null where the statement holds or sweeps are under way, else a sentence that names a
-     *     function whose head could be served.
-     */
+    /** Describes a violation, or returns null if there is none or sweeps are in progress. */
     String check() {
         if (!state.isInitialised()
                 || core.epochs.isClosed()

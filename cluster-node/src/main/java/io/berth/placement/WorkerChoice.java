@@ -12,10 +12,10 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.wire.CpuLoad;
 
-/** Finds the worker for a new sandbox by the policy. */
+/** Chooses the worker for a new sandbox, using the placement policy and CPU load. */
 public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
 
-    /** Workers that are compared by their load. In a larger fleet, this is a random sample. */
+    /** Maximum number of workers compared by load; a larger fleet is sampled randomly. */
     private static final int MAX_COMPARED = 32;
 
     private final PlacementCore core;
@@ -47,7 +47,9 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         policy = simulated != null ? simulated : policyOf(settings.placement());
     }
 
-    /** Without a default, so that no policy can be added that acts as another one. */
+    /**
+     * Returns the implementation. The switch has no default, so a new policy must be added here.
+     */
     private ColdPlacementPolicy policyOf(final PlacementPolicy placement) {
         return switch (placement) {
             case HYBRID -> bestOfK;
@@ -56,15 +58,12 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         };
     }
 
-    /** A log entry begins. */
+    /** Clears cached search failures at the start of a log entry. */
     void entryBegins() {
         misses.forget();
     }
 
-    /**
-     * @param askedZone where it is wanted; above {@link Limits#MAX_ZONE}: anywhere.
-     * @return a worker on which a sandbox of the function fits now, or -1: there is none.
-     */
+    /** Returns a worker that fits, or -1. A zone above {@link Limits#MAX_ZONE} means any zone. */
     int choose(final int forFunction, final int askedZone) {
         seek(forFunction);
         zone = askedZone;
@@ -89,14 +88,12 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         return NONE;
     }
 
-    /** For observers: whether load made the last {@link #choose} override the policy. */
+    /** Returns whether CPU load made the last {@link #choose} override the policy. */
     public boolean wasByLoad() {
         return wasByLoad;
     }
 
-    /**
-     * @return whether nothing has changed since a search for such a worker that found none.
-     */
+    /** Returns whether an equivalent search has already failed and nothing has changed since. */
     boolean isKnownMiss(final int ofFunction) {
         return misses.contains(
                 state.functions.get(ofFunction, FunctionTable.LABELS),
@@ -105,9 +102,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
                 capacity);
     }
 
-    /**
-     * @return whether a sandbox of the function fits on some worker now; draws nothing.
-     */
+    /** Returns whether the function fits on any worker now. Draws no random number. */
     boolean fitsAnywhere(final int forFunction) {
         seek(forFunction);
         if (state.sandboxes.isFull()) {
@@ -125,10 +120,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         return false;
     }
 
-    /**
-     * Whether a healthy worker has room for the function, and takes the start once others have
-     * ended.
-     */
+    /** Returns whether a healthy worker has capacity for the function but no free start slot. */
     boolean lacksOnlyStartSlot(final int forFunction) {
         if (!state.level.isAtLeast(3) || state.sandboxes.isFull()) {
             return false;
@@ -144,29 +136,24 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         return isFound;
     }
 
-    /**
-     * The last pass tries suspect workers, which is pointless while a healthy one will have room
-     * soon.
-     */
+    /** Skips the last pass, which tries suspect workers, if a healthy worker will fit soon. */
     private boolean isPassAllowed() {
         return pass < StartFailures.PASSES - 1 || !awaitsHealthyWorker(function);
     }
 
-    /**
-     * Whether a healthy worker can take the function after a start has ended there, or an eviction.
-     */
+    /** Returns whether a healthy worker will fit the function after a start or an eviction. */
     boolean awaitsHealthyWorker(final int forFunction) {
         return lacksOnlyStartSlot(forFunction) || core.eviction.canMakeRoomOnHealthy(forFunction);
     }
 
-    /** Whether one more call or start gets a core of its own there, of about the usual speed. */
+    /** Returns whether one more call or start on the worker would get a core of normal speed. */
     boolean hasFreeCore(final int worker) {
         return CpuLoad.isFree(core.loads.slowdown(worker));
     }
 
     /**
-     * Keeps the choice of the policy if that worker has a free core, and else takes the least
-     * loaded one that fits (rule 56). A zone that was asked for and found is kept.
+     * Returns the policy's choice if it has a free core, else the least loaded worker that fits
+     * (rule 56). Never leaves a requested zone.
      */
     private int byLoad(final int chosen) {
         if (hasFreeCore(chosen)) {
@@ -178,7 +165,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         return chosenZone == zone || hasFreeCore(near) ? near : leastLoaded(near, ALL_ZONES);
     }
 
-    /** Compares a worker with a sample of those that fit in these zones. */
+    /** Returns the least loaded of {@code soFar} and a sample of fitting workers in these zones. */
     private int leastLoaded(final int soFar, final long zones) {
         int best = soFar;
         int lowest = core.loads.slowdown(soFar);
@@ -199,10 +186,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         return best;
     }
 
-    /**
-     * The least loaded of some workers that could serve the function if they had room; -1 if there
-     * is none.
-     */
+    /** Returns the least loaded of a sample of eligible workers, ignoring capacity, or -1. */
     int leastLoadedWithoutRoom(final int forFunction) {
         final int size = candidates();
         final int first = size == 0 ? 0 : state.random.nextBelow(size);
@@ -224,9 +208,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         labels = state.functions.get(forFunction, FunctionTable.LABELS);
     }
 
-    /**
-     * @return whether the worker carries the function's labels, and its zone is in use.
-     */
+    /** Returns whether the worker has the function's labels and its zone is not evacuated. */
     private boolean mayServe(final int worker) {
         return (workers.get(worker, WorkerTable.LABELS) & labels) == labels
                 && !state.isEvacuated(worker);
@@ -237,7 +219,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
                 - workers.get(worker, WorkerTable.USED_MB);
     }
 
-    // ---- what the policy sees
+    // ---- the policy's view
 
     @Override
     public int function() {
@@ -255,9 +237,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         return capacity.freeMb(candidate) >= memoryMb && mayServe(worker) && isTaken(candidate);
     }
 
-    /**
-     * What free memory does not say: whether starts have failed there, or it can't share a sandbox.
-     */
+    /** Returns whether the candidate is acceptable, given start failures and sharing support. */
     private boolean isTaken(final int candidate) {
         final int worker = state.candidates.get(candidate);
         return !core.startFailures.isAvoided(function, worker, pass)

@@ -18,10 +18,7 @@ import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.SandboxKind;
 
-/**
- * Commands to workers: numbered without gaps, kept until confirmed, sent again while they are not
- * (rule 19).
- */
+/** Sends commands to workers, numbered without gaps and resent until confirmed (rule 19). */
 public final class WorkerCommands {
     static final int START = 1;
     static final int STOP = 2;
@@ -33,10 +30,10 @@ public final class WorkerCommands {
     /** An unconfirmed command is sent again after this. */
     static final long RESEND_NS = 250_000_000L;
 
-    /** Most commands sent again in one entry; the rest follow by the resend timer. */
+    /** Maximum number of commands resent per log entry; the resend timer handles the rest. */
     static final int MAX_RESENT = 64;
 
-    /** Most confirmed commands dropped at once. */
+    /** Maximum number of confirmed commands dropped in one call. */
     private static final int MAX_CONFIRMED = 1_024;
 
     private final PlacementCore core;
@@ -57,9 +54,7 @@ public final class WorkerCommands {
         this.table = state.commands;
     }
 
-    /**
-     * @return number of the new command.
-     */
+    /** Queues a command, sends it if the worker is connected, and returns its number. */
     long issue(
             final int worker,
             final int kind,
@@ -97,7 +92,7 @@ public final class WorkerCommands {
         }
     }
 
-    /** A bounded number; where more are confirmed, the rest goes with the next word or resend. */
+    /** Drops a batch of confirmed commands; the next confirmation or resend drops more. */
     private void dropConfirmed(final int worker) {
         final boolean wasOverfull = workers.isOverfull(worker);
         dropSomeConfirmed(worker);
@@ -119,7 +114,7 @@ public final class WorkerCommands {
         }
     }
 
-    /** Drops at most so many commands of a dead worker. @return how many were dropped. */
+    /** Drops up to {@code most} commands of a dead worker and returns the number dropped. */
     int dropSome(final int worker, final int most) {
         int dropped = 0;
         while (dropped < most && !state.workerCommands.isEmpty(worker)) {
@@ -135,7 +130,7 @@ public final class WorkerCommands {
         table.free(command);
     }
 
-    /** Sends again from the oldest unconfirmed one on. */
+    /** Resends commands, starting with the oldest unconfirmed one. */
     public void resendFromFirst(final int worker) {
         resend(worker, state.nowNs());
     }
@@ -188,8 +183,7 @@ public final class WorkerCommands {
         switch (table.get(command, CommandTable.KIND)) {
             case START:
                 final int sandbox = sandboxOf(command);
-                // The sandbox may be gone though its start is not confirmed: the number is filled
-                // by a stop of it.
+                // If the sandbox is already gone, send a stop instead, to avoid a numbering gap.
                 return sandbox == NONE ? stop : startOf(sandbox);
             case REVOKE:
                 revoke.sandboxSlot = table.get(command, CommandTable.SANDBOX_SLOT);

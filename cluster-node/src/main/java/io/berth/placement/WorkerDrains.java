@@ -16,15 +16,15 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerState;
 
 /**
- * Workers and zones that an operator takes out of use, and back. What is drained by name and what
- * is drained with its zone are kept apart, each with its own deadline; the worker is in use again
- * when neither holds and it has not said Draining itself.
+ * Lets operators drain and restore workers and zones. A drain by name and a drain by zone are
+ * independent, each with its own deadline. A worker returns to use when neither applies and it is
+ * not draining of its own accord.
  */
 public final class WorkerDrains {
-    /** Workers that are brought in line with the evacuated zones in one step. */
+    /** Maximum number of workers that one sweep step checks against the evacuated zones. */
     static final int MAX_WORKERS = 256;
 
-    /** Sandboxes of a function that are stopped in one step. */
+    /** Maximum number of a function's sandboxes stopped in one step. */
     private static final int MAX_STOPPED = 64;
 
     private final PlacementCore core;
@@ -57,7 +57,7 @@ public final class WorkerDrains {
         answer(sessionId, correlationId, state.workerId(worker), RejectReason.NONE);
     }
 
-    /** For a worker whose machine is gone. */
+    /** Removes a worker whose machine is gone. Rejected if the worker was heard from recently. */
     public void forget(final long sessionId, final long correlationId, final String name) {
         final int worker = name == null ? NONE : state.workersByName.getValue(name);
         final RejectReason reason =
@@ -107,14 +107,12 @@ public final class WorkerDrains {
         cell.set(CellTable.EVACUATED_ZONES, cell.get(CellTable.EVACUATED_ZONES) & ~(1L << zone));
         cell.set(CellTable.EVACUATED_UNTIL_NS[zone], 0);
         cell.set(CellTable.ZONE_CURSOR, 0);
-        // Workers there that the cursor had not come to yet are in use at once.
+        // Workers that the evacuation had not yet reached are usable immediately.
         core.scheduler.capacityFreed();
         answer(sessionId, correlationId, 0, RejectReason.NONE);
     }
 
-    /**
-     * @return the worker with this name, unless it is dead, or -1.
-     */
+    /** Returns the worker with this name, or -1 if it is unknown or dead. */
     private int find(final String name) {
         final int worker = name == null ? NONE : state.workersByName.getValue(name);
         return worker != NONE && workers.get(worker, WorkerTable.STATE) != WorkerState.DEAD.value()
@@ -174,17 +172,14 @@ public final class WorkerDrains {
         countAnew(worker);
     }
 
-    /** A disconnected worker stays so: only what it holds of provisioned sandboxes changes. */
+    /** Recounts a disconnected worker's provisioned sandboxes after its drain state changed. */
     private void countAnew(final int worker) {
         if (workers.get(worker, WorkerTable.STATE) == WorkerState.DISCONNECTED.value()) {
             core.sweeps.add(worker, SweepKind.STOP_IDLE);
         }
     }
 
-    /**
-     * A worker registers or resumes, perhaps in another zone than before. @return whether it takes
-     * nothing new.
-     */
+    /** Updates the zone drain of a registering or resuming worker; returns whether it drains. */
     boolean isHeld(final int worker) {
         final int others = workers.get(worker, WorkerTable.DRAINING) & ~BY_ZONE;
         workers.set(
@@ -195,17 +190,13 @@ public final class WorkerDrains {
         return workers.get(worker, WorkerTable.DRAINING) != 0;
     }
 
-    /**
-     * @return whether an operator has taken it out of use, by name or with its zone.
-     */
+    /** Returns whether an operator has drained the worker, by name or by zone. */
     boolean isDrained(final int worker) {
         return (workers.get(worker, WorkerTable.DRAINING) & BY_NAME) != 0
                 || state.isEvacuated(worker);
     }
 
-    /**
-     * @return until its deadline, 0: it has passed, -1: it has none.
-     */
+    /** Returns the time until the drain deadline: 0 if it has passed, -1 if there is none. */
     long remainingNs(final int worker) {
         final long untilNs = deadlineNs(worker);
         if (untilNs == 0) {
@@ -214,16 +205,12 @@ public final class WorkerDrains {
         return untilNs > state.nowNs() ? untilNs - state.nowNs() : 0;
     }
 
-    /**
-     * @return whether the deadline of its drain has passed.
-     */
+    /** Returns whether the worker's drain deadline has passed. */
     boolean isOver(final int worker) {
         return remainingNs(worker) == 0;
     }
 
-    /**
-     * @return the sooner of the deadlines by which it is drained, 0: none.
-     */
+    /** Returns the earlier of the worker's drain deadlines, or 0 if it has none. */
     private long deadlineNs(final int worker) {
         final int draining = workers.get(worker, WorkerTable.DRAINING);
         final long byName =
@@ -248,24 +235,23 @@ public final class WorkerDrains {
         }
     }
 
-    /** Also before the record of the worker is freed. */
+    /** Cancels the drain timer. Must precede freeing the worker's record. */
     void cancelTimer(final int worker) {
         state.deadlines.cancel(DeadlineQueue.DRAIN, worker);
     }
 
-    /** The deadline has passed: everything that is left there is stopped. */
+    /** Stops the worker's remaining sandboxes when the drain deadline passes. */
     void onTimer(final int worker) {
         if (state.isConnected(worker)) {
             core.sweeps.add(worker, SweepKind.STOP_ALL);
         }
     }
 
-    // ---- provisioned sandboxes, which go when others have taken their place
+    // ---- provisioned sandboxes, which stop only after they have been replaced
 
     /**
-     * @return whether an idle sandbox of a draining worker may be stopped now: its worker leaves by
-     *     its own word, the deadline has passed, or nothing that is provisioned is missing
-     *     elsewhere.
+     * Returns whether a draining worker's idle sandbox may stop: the worker itself asked to drain,
+     * the deadline has passed, or the function has all its provisioned sandboxes elsewhere.
      */
     boolean mayGo(final int sandbox) {
         final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
@@ -274,7 +260,7 @@ public final class WorkerDrains {
                 || core.provisioned.isComplete(state.sandboxes.get(sandbox, SandboxTable.FUNCTION));
     }
 
-    /** Stops what has waited for it, now that the function may have its sandboxes elsewhere. */
+    /** Stops the function's sandboxes on draining workers once their replacements are ready. */
     void replaced(final int function) {
         for (int i = 0; i < MAX_STOPPED && !state.leaving.isEmpty(function); i++) {
             if (i > 0 && !core.steps.areLeft()) {

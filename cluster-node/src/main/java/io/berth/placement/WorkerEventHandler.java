@@ -11,9 +11,9 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 
-/** The word of workers: applied in number order, each number once (rules 18, 20 to 23). */
+/** Applies worker events in sequence order, each exactly once (rules 18, 20 to 23). */
 public final class WorkerEventHandler {
-    /** Of one message. */
+    /** Maximum number of events in one message. */
     private static final int MAX_EVENTS = 64;
 
     private final PlacementCore core;
@@ -35,7 +35,7 @@ public final class WorkerEventHandler {
 
     public void apply(final int worker, final long number, final WorkerEvent event) {
         if (number != workers.get(worker, WorkerTable.LAST_EVENT_APPLIED) + 1) {
-            // A repeat, or above a gap: the acknowledgement says from where to send again.
+            // A duplicate or a gap. The acknowledgement tells the worker where to resend from.
             return;
         }
         workers.set(worker, WorkerTable.LAST_EVENT_APPLIED, number);
@@ -52,7 +52,7 @@ public final class WorkerEventHandler {
         }
     }
 
-    /** All events of a message are applied: what is free now stays so. */
+    /** Serves calls from recalled slots, after all events of a message have been applied. */
     public void applied() {
         for (int i = 0; i < toServeSize; i += 2) {
             core.recalls.serve(toServe[i], toServe[i + 1]);
@@ -60,7 +60,7 @@ public final class WorkerEventHandler {
         toServeSize = 0;
     }
 
-    /** The next event may say that the very sandbox is gone. */
+    /** Defers serving a call, because a later event may report that the sandbox is gone. */
     private void serveLater(final int waiting, final int sandbox) {
         if (waiting != NONE && toServeSize < toServe.length) {
             toServe[toServeSize++] = waiting;
@@ -140,7 +140,7 @@ public final class WorkerEventHandler {
         return true;
     }
 
-    /** The sandbox is gone. A run's end is an event before this one, so a holder never began. */
+    /** Removes a stopped sandbox. Runs report their end first, so remaining holders never ran. */
     private void stopped(final int sandbox) {
         for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
             final int invocation = state.slots.holder(slot);
@@ -201,8 +201,7 @@ public final class WorkerEventHandler {
     private boolean refused(final int slot, final RefuseReason reason) {
         final int sandbox = Slots.sandboxOf(slot);
         if (reason == RefuseReason.UNKNOWN_SANDBOX || reason == RefuseReason.BUSY) {
-            // What the worker holds and what the state holds differ: this sandbox serves no one
-            // again.
+            // The worker and the state disagree about this sandbox, so it is retired.
             if (sandboxes.get(sandbox, SandboxTable.RETIRING) == 0) {
                 state.countRepair();
             }

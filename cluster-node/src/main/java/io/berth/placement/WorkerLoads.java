@@ -16,15 +16,12 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CpuLoad;
 
 /**
- * Keeps the CPU demand on each worker (rule 55). A call that goes through the log is charged
- * exactly, from its grant to its end. The log sees neither the runs under a booking nor whether a
- * start computes, so the worker reports that demand, and each report replaces the estimates that
- * were added since the previous one. A wrong or lost report therefore leaves no lasting error.
+ * Tracks each worker's CPU demand (rule 55). A call placed through the Raft log is charged exactly,
+ * from grant to completion. Workers report the demand of booked runs and starts; each report
+ * replaces the estimates made since the last, so a wrong or lost report does no lasting harm.
  */
 public final class WorkerLoads {
-    /**
-     * Slots whose charge follows a new CPU share at once. The others keep theirs until they end.
-     */
+    /** Maximum number of held slots recharged when a function's CPU share changes. */
     private static final int MAX_RECHARGED = 64;
 
     private static final int MAX_SPEED = 0xFFFF;
@@ -44,7 +41,7 @@ public final class WorkerLoads {
         this.invocations = state.invocations;
     }
 
-    // ---- questions
+    // ---- queries
 
     public boolean reports(final int worker) {
         return workers.get(worker, WorkerTable.AVAILABLE_CPU) > 0;
@@ -57,19 +54,14 @@ public final class WorkerLoads {
                 + workers.get(worker, WorkerTable.START_DEMAND);
     }
 
-    /**
-     * How much longer one more computation takes on the worker than on a free core of the average
-     * worker, in thousandths.
-     */
+    /** Returns the slowdown of one more call here relative to a free core, in thousandths. */
     int slowdown(final int worker) {
         return state.cpu.isKnown() ? slowdown(worker, 0) : ONE;
     }
 
     /**
-     * The same for a call that is part of the demand already. A worker of an older release counts
-     * as an average one, so that it neither attracts all work nor loses it.
-     *
-     * @param own the millicores of that call.
+     * Returns the slowdown of a call whose {@code own} millicores are already part of the demand. A
+     * worker that reports no load counts as average, so it neither attracts nor repels work.
      */
     int slowdown(final int worker, final int own) {
         final int available = workers.get(worker, WorkerTable.AVAILABLE_CPU);
@@ -87,9 +79,7 @@ public final class WorkerLoads {
                         / ONE);
     }
 
-    /**
-     * How much longer a whole call of the function takes if its computations have this slowdown.
-     */
+    /** Returns a whole call's slowdown, in thousandths, given that of its CPU-bound part. */
     long callSlowdown(final int function, final int slowdown) {
         final long soloNs = functions.get(function, FunctionTable.SOLO_RUN_NS);
         if (soloNs == 0) {
@@ -100,7 +90,9 @@ public final class WorkerLoads {
         return ONE + (slowdown - ONE) * computing / ONE;
     }
 
-    /** Whether the worker's own calls leave a core, which other programs may be using in part. */
+    /**
+     * Returns whether the worker's calls leave a core free, ignoring other programs on the host.
+     */
     boolean hasUnclaimedCore(final int worker) {
         final int cores = workers.get(worker, WorkerTable.CORES);
         return CpuLoad.isFree(
@@ -130,7 +122,7 @@ public final class WorkerLoads {
 
     // ---- calls and starts
 
-    /** The invocation has got a slot on the worker. */
+    /** Adds a newly placed invocation's CPU share to the worker's demand. */
     void granted(final int invocation, final int function, final int worker) {
         final int share = share(function);
         if (share == 0) {
@@ -148,7 +140,7 @@ public final class WorkerLoads {
         }
     }
 
-    /** The slot is about to lose its holder. */
+    /** Subtracts the CPU share of the slot's invocation, before the slot is released. */
     void released(final int slot) {
         final int invocation = state.level.isAtLeast(3) ? state.slots.holder(slot) : NONE;
         if (invocation == NONE) {
@@ -166,10 +158,7 @@ public final class WorkerLoads {
         }
     }
 
-    /**
-     * A sandbox of the worker holds no slot any more. If none does, nothing is booked there. An
-     * idle worker sends no report that would correct what is left of the estimates.
-     */
+    /** Clears the booked demand when the worker becomes idle, as an idle worker sends no report. */
     void sandboxFreed(final int worker) {
         if (state.level.isAtLeast(3) && workers.get(worker, WorkerTable.BUSY) == 0) {
             workers.set(worker, WorkerTable.BOOKED_DEMAND, 0);
@@ -180,7 +169,7 @@ public final class WorkerLoads {
         return core.bookings.isBooking(invocation) && reports(worker);
     }
 
-    /** Only a BookingUse can show that a booking is idle, and it also names the last run. */
+    /** Returns false only if a BookingUse report has shown the booking to be idle. */
     private boolean mayBeRunning(final int booking) {
         return invocations.get(booking, InvocationTable.LAST_RUN) == 0
                 || invocations.get(booking, InvocationTable.RUNNING) == 1;
@@ -194,10 +183,7 @@ public final class WorkerLoads {
         invocations.set(invocation, InvocationTable.CPU_CHARGE, share);
     }
 
-    /**
-     * The worker has one start more (1) or less (-1). A start needs a core until a report says
-     * otherwise.
-     */
+    /** Adds ({@code by} is 1) or removes (-1) a start's demand, estimated as one core. */
     void startsChanged(final int function, final int worker, final int by) {
         if (state.level.isAtLeast(3)) {
 
@@ -271,7 +257,7 @@ public final class WorkerLoads {
         }
     }
 
-    /** Long calls would otherwise keep a charge from before they began to block, or to compute. */
+    /** Applies a new CPU share to running calls, so that long calls keep no outdated charge. */
     private void recharge(final int function, final int share) {
         int looked = 0;
         for (int sandbox = state.busy.first(function);
@@ -291,7 +277,7 @@ public final class WorkerLoads {
         core.steps.takeNodes(looked);
     }
 
-    /** New code has not been measured, so it is assumed to wait. */
+    /** Resets the CPU measurements for new code, which is assumed to use no CPU until measured. */
     void forget(final int function) {
         functions.set(function, FunctionTable.CPU_SHARE, 0);
         functions.set(function, FunctionTable.SOLO_RUN_NS, 0);

@@ -12,8 +12,8 @@ import io.berth.placement.state.SweepKind;
 import io.berth.placement.state.WorkerTable;
 
 /**
- * Reports of what a worker holds, judged only for what their numbers cover and only when whole
- * (rule 27).
+ * Reconciles the state with workers' reports of their sandboxes (rule 27). A report is applied only
+ * when complete, and only to the commands and events that it covers.
  */
 public final class WorkerReports {
     private final PlacementCore core;
@@ -29,11 +29,7 @@ public final class WorkerReports {
         this.sandboxes = state.sandboxes;
     }
 
-    /**
-     * Notes where the report of the worker stands, and asks for a new one where a part is missing.
-     *
-     * @return whether this part is the next of the report.
-     */
+    /** Returns whether this chunk continues the worker's report; if not, requests a new report. */
     public boolean isNext(final int worker, final WorkerReport part) {
         if (part.chunk() == 0) {
             workers.set(worker, WorkerTable.REPORT_ID, part.reportId());
@@ -77,9 +73,8 @@ public final class WorkerReports {
     }
 
     /**
-     * Every event that the worker had sent is applied now, but the sweep that judges comes to a
-     * sandbox entries later, when this run may have ended and the next one be granted: so what the
-     * report says is kept as what follows from it. A loss is that of the holder of now.
+     * Compares a reported slot with the state and stores the conclusion. The sweep that acts on it
+     * runs in a later entry, when the slot may already hold another run.
      */
     private void keep(final int slot, final long lastToken, final long runningToken) {
         final boolean isHeld = state.slots.isHeld(slot);
@@ -93,13 +88,13 @@ public final class WorkerReports {
                 slot, isHeld && !isAsHeld && lastToken >= state.slots.token(slot));
     }
 
-    /** A new report: what an older one said is in no way of this one. */
+    /** Advances the worker's report stamp, which invalidates the results of older reports. */
     private void nextStamp(final int ofWorker) {
         if (workers.get(ofWorker, WorkerTable.REPORT_STAMP) < SandboxTable.MAX_REPORT_STAMP) {
             workers.add(ofWorker, WorkerTable.REPORT_STAMP, 1);
             return;
         }
-        // Once in many reports: no stamp recurs.
+        // The stamp wraps around: clear all old stamps so that none matches again.
         int sandbox = state.workerSandboxes.first(ofWorker);
         while (sandbox != NONE) {
             sandboxes.set(sandbox, SandboxTable.REPORT_STAMP, 0);
@@ -108,10 +103,7 @@ public final class WorkerReports {
         workers.set(ofWorker, WorkerTable.REPORT_STAMP, 1);
     }
 
-    /**
-     * The start is done, by an event after the newest report: whatever that says of the sandbox, it
-     * is there.
-     */
+    /** Marks a sandbox as present because it started after the worker's latest report. */
     void started(final int sandbox) {
         final int ofWorker = sandboxes.get(sandbox, SandboxTable.WORKER);
         sandboxes.set(sandbox, SandboxTable.HAS_STARTED, 1);
@@ -126,7 +118,7 @@ public final class WorkerReports {
         }
     }
 
-    /** The worker holds what the state does not know: it is to stop it. */
+    /** Stops a sandbox that the worker reported but the state does not know. */
     private void stopUnknown(final int worker, final long sandboxId) {
         state.countRepair();
         if (!workers.isOverfull(worker)) {
@@ -134,13 +126,13 @@ public final class WorkerReports {
         }
     }
 
-    /** The report is whole: what the worker holds is judged by it. */
+    /** Starts reconciling the worker's sandboxes with its now complete report. */
     public void end(final int worker) {
         workers.set(worker, WorkerTable.REPORT_NEXT_CHUNK, NONE);
         core.sweeps.add(worker, SweepKind.REPORT);
     }
 
-    /** Judges one sandbox by the last whole report of its worker; it may be gone afterwards. */
+    /** Reconciles one sandbox with its worker's last complete report, possibly removing it. */
     void judge(final int sandbox) {
         final int ofWorker = sandboxes.get(sandbox, SandboxTable.WORKER);
         if (sandboxes.startCommand(sandbox)
@@ -161,9 +153,7 @@ public final class WorkerReports {
         core.sandboxes.remove(sandbox);
     }
 
-    /**
-     * @return whether any slot was lost: all that are held, or those of which the report says so.
-     */
+    /** Releases all held slots, or those reported lost, as LOST. Returns whether there were any. */
     private boolean lose(final int sandbox, final boolean all) {
         boolean isAnyLost = false;
         for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {

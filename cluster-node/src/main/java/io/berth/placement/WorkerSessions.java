@@ -18,7 +18,7 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerState;
 
-/** Registrations of workers: Hello, silence, grace, death, return (rules 3, 6, 24 to 26). */
+/** Manages worker registrations: Hello, timeouts, death and reconnection (rules 3, 6, 24 to 26). */
 public final class WorkerSessions {
     private static final int ACTIVE = WorkerState.ACTIVE.value();
     private static final int DISCONNECTED = WorkerState.DISCONNECTED.value();
@@ -66,7 +66,7 @@ public final class WorkerSessions {
             reject(hello, 0, RejectReason.INCARNATION_DEAD);
         } else if (isRepeated(worker, hello)) {
             if (workers.get(worker, WorkerTable.STATE) == DISCONNECTED) {
-                // A late copy: a worker that is there says Hello with a new nonce.
+                // A delayed duplicate: a live worker would use a new nonce.
                 state.countIgnored();
                 return;
             }
@@ -93,10 +93,7 @@ public final class WorkerSessions {
                 hello.sessionId(), hello.nonceHigh(), hello.nonceLow(), retryAfterNs, reason);
     }
 
-    /**
-     * A worker that the state does not hold; one that has an older life behind it must come back as
-     * a new one.
-     */
+    /** Registers an unknown worker. A worker with history must return as a new incarnation. */
     private void register(final WorkerHello hello) {
         if (hello.lastCommandApplied() != 0 || hello.lastEventSent() != 0) {
             reject(hello, 0, RejectReason.INCARNATION_DEAD);
@@ -125,9 +122,8 @@ public final class WorkerSessions {
     }
 
     /**
-     * Another incarnation under a name that is known: refused while the one before may live. A
-     * process at the endpoint of the one before proves that it is gone, as both cannot be bound
-     * there; one from elsewhere proves nothing.
+     * Handles a new incarnation of a known worker, rejecting it while the old one may be alive.
+     * Using the old endpoint proves that the old process is gone, as only one can bind it.
      */
     private void replace(final int worker, final WorkerHello hello) {
         final int current = workers.get(worker, WorkerTable.STATE);
@@ -141,7 +137,7 @@ public final class WorkerSessions {
         }
         final boolean isProof = hello.endpoint().equals(workers.get(worker, WorkerTable.ENDPOINT));
         if (!isProof && (current != DEAD || workers.get(worker, WorkerTable.SWEEP) != 0)) {
-            // Its lease may run, or its end is still being told.
+            // The old incarnation's lease may still be valid, or its death sweep is running.
             reject(hello, Limits.RETRY_HELLO_NS, RejectReason.WORKER_ID_IN_USE);
             return;
         }
@@ -165,8 +161,8 @@ public final class WorkerSessions {
     }
 
     /**
-     * Another process has the name of a dead one, whose slots stay counted all the same (rule 26):
-     * its death was swept before, and what would free them at once is not swept again.
+     * Frees a dead worker's name for another process. Its slots stay counted (rule 26), because its
+     * death sweep has already run and is not repeated.
      */
     private void giveNameAway(final int worker) {
         workers.set(worker, WorkerTable.RELEASE_AT_ONCE, 1);
@@ -195,8 +191,7 @@ public final class WorkerSessions {
         describe(worker, hello);
         enroll(worker, hello);
         workers.set(worker, WorkerTable.REPORT_NEXT_CHUNK, NONE);
-        // What is left to judge of a report from before is of another registration: it is sent
-        // anew.
+        // Drop the previous registration's unfinished report; the worker sends a new one.
         core.sweeps.abandonReport(worker);
         admit(worker);
         if (workers.get(worker, WorkerTable.LABELS) != labelsBefore) {
@@ -209,7 +204,7 @@ public final class WorkerSessions {
         core.commands.resendFromFirst(worker);
     }
 
-    /** It takes placements from here on, or is drained, as before or as its zone is evacuated. */
+    /** Activates a registered worker, unless it is drained or its zone is evacuated. */
     private void admit(final int worker) {
         if (core.workerDrains.isHeld(worker)) {
             setState(worker, DRAINING);
@@ -275,8 +270,8 @@ public final class WorkerSessions {
     // ---- messages of a registered worker
 
     /**
-     * @return the worker if the message is of its current registration and session, else -1, and
-     *     what is to be said is said.
+     * Returns the worker if the message is from its current registration and session, else -1.
+     * Sends WorkerUnknown if the worker must register again.
      */
     public int current(
             final long sessionId,
@@ -342,7 +337,6 @@ public final class WorkerSessions {
         core.leases.renew(worker, pulseNumber);
     }
 
-    /** Sends a message to a worker that is registered. */
     void send(final RegistrationMessage message, final int worker) {
         message.sessionId = workers.get(worker, WorkerTable.SESSION_ID);
         message.workerId = state.workerId(worker);
@@ -350,20 +344,20 @@ public final class WorkerSessions {
         core.output.send(message);
     }
 
-    /** By its own word the worker takes nothing new. */
+    /** Drains a worker at its own request. */
     void drain(final int worker) {
         workers.set(
                 worker,
                 WorkerTable.DRAINING,
                 workers.get(worker, WorkerTable.DRAINING) | WorkerTable.BY_ITSELF);
         if (workers.get(worker, WorkerTable.STATE) == DRAINING) {
-            // What an operator's drain has left for its replacements goes now.
+            // Also stop the sandboxes that an operator's drain kept until their replacement.
             stopWhatIsLeft(worker);
         }
         stopPlacing(worker);
     }
 
-    /** Nothing new is placed there; what serves nobody is stopped. */
+    /** Stops placing calls on the worker and stops its unused sandboxes. */
     void stopPlacing(final int worker) {
         if (workers.get(worker, WorkerTable.STATE) == ACTIVE) {
             deactivate(worker, DRAINING);
@@ -371,7 +365,7 @@ public final class WorkerSessions {
         }
     }
 
-    /** Is ACTIVE again where nothing holds it any more. */
+    /** Makes a draining worker ACTIVE again if no drain applies any longer. */
     void placeAgain(final int worker) {
         if (workers.get(worker, WorkerTable.STATE) == DRAINING
                 && workers.get(worker, WorkerTable.DRAINING) == 0) {
@@ -386,17 +380,14 @@ public final class WorkerSessions {
                 || workers.get(worker, WorkerTable.STATE) == DRAINING;
     }
 
-    /** Nothing runs there any more. */
+    /** Declares the worker dead and frees its slots immediately, as nothing runs there any more. */
     public void goodbye(final int worker) {
         bury(worker, true);
     }
 
     // ---- sessions
 
-    /**
-     * A session carries one peer: whoever had it loses it as if it had closed. @return whether it
-     * was anyone's.
-     */
+    /** Detaches the session from its client or worker, as if closed. Returns false if unused. */
     boolean takeSession(final long sessionId) {
         final long peer = state.peers.remove(sessionId);
         if (peer == NONE) {
@@ -412,9 +403,7 @@ public final class WorkerSessions {
         return true;
     }
 
-    /**
-     * Nothing new is placed there and the grace runs: short for one that was heard in this term.
-     */
+    /** Disconnects the worker and starts its grace period, the short one if heard in this term. */
     void disconnect(final int worker, final boolean isSessionToClose) {
         final int current = workers.get(worker, WorkerTable.STATE);
         if (isSessionToClose && workers.get(worker, WorkerTable.SESSION_ID) != NO_SESSION) {
@@ -445,10 +434,9 @@ public final class WorkerSessions {
     }
 
     /**
-     * It is registered in a former cell epoch (rule 2). Its lease may run for a while and what it
-     * runs for longer, so it is treated as one that was heard just now and is gone: nothing is
-     * placed there, a new incarnation may take its place at once, and else it is dead after the
-     * short grace.
+     * Disconnects a worker that registered in a previous cluster epoch (rule 2). Its lease may
+     * still be valid, so it is declared dead only after the short grace, unless a new incarnation
+     * replaces it first.
      */
     void letGo(final int worker) {
         if (workers.get(worker, WorkerTable.STATE) == DEAD) {
@@ -486,7 +474,7 @@ public final class WorkerSessions {
     // ---- death
 
     /**
-     * @param isReleasedAtOnce whether nothing can run there any more, so that its slots are free.
+     * Declares the worker dead. {@code isReleasedAtOnce} means that nothing can still run there.
      */
     private void bury(final int worker, final boolean isReleasedAtOnce) {
         if (workers.get(worker, WorkerTable.STATE) != DEAD) {
@@ -515,7 +503,7 @@ public final class WorkerSessions {
         }
     }
 
-    /** Frees the record of a dead worker of which nothing remains. */
+    /** Frees a dead worker's record once it has no sandboxes and no sweep. */
     void forgetIfEmpty(final int worker) {
         if (workers.isLive(worker)
                 && workers.get(worker, WorkerTable.STATE) == DEAD
