@@ -16,26 +16,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** Asks one control service, never through a proxy. Every wait is bounded. Any thread. */
+/** An HTTP client of one control service, with timeouts and without a proxy. Thread-safe. */
 public final class ControlChannel {
     private static final int CONNECT_MS = 2_000;
 
     private final String address;
     private final Supplier<Identity> key;
 
-    /** Of the last answer: with it a request needs one round trip, and a body is sent once. */
+    /** The last response's challenge, which saves the next request a round trip and a resend. */
     private final AtomicReference<String> nextChallenge = new AtomicReference<>();
 
     /**
-     * @param address {@code host:port}; of a node that of its ingress.
-     * @param key who asks; gives null for somebody without a key.
+     * @param address {@code host:port}; for a node, its ingress address.
+     * @param key supplies the key that signs the requests, or null if there is none.
      */
     public ControlChannel(final String address, final Supplier<Identity> key) {
         this.address = address;
         this.key = key;
     }
 
-    /** A path with parameters: a name, its value, the next name. */
+    /** Builds a path with a query string from alternating parameter names and values. */
     public static String request(final String path, final Object... parameters) {
         final StringBuilder request = new StringBuilder(path);
         for (int i = 0; i < parameters.length; i += 2) {
@@ -49,12 +49,11 @@ public final class ControlChannel {
         return request.toString();
     }
 
-    /** Where it asks. */
     public String address() {
         return address;
     }
 
-    /** As {@link #open}, for an answer of named values. */
+    /** Like {@link #open}, but parses the response as {@link Fields}. */
     public Fields ask(final String request, final byte[] body, final int limitMs)
             throws IOException {
         try (InputStream in = open(request, body, limitMs)) {
@@ -63,11 +62,11 @@ public final class ControlChannel {
     }
 
     /**
-     * Sends a request, which may arrive twice, and returns the body of its answer.
+     * Sends a request, which may arrive twice, and returns the response body.
      *
-     * @param body null: none.
-     * @param limitMs the longest silence.
-     * @throws ControlException where the service says no.
+     * @param body the request body, or null for none.
+     * @param limitMs the timeout for each read, and for writing the body.
+     * @throws ControlException if the service responds with an error status.
      */
     public InputStream open(final String request, final byte[] body, final int limitMs)
             throws IOException {
@@ -75,7 +74,7 @@ public final class ControlChannel {
         HttpURLConnection answer =
                 post(request, body, limitMs, identity, nextChallenge.getAndSet(null));
         if (answer.getResponseCode() == ControlException.REFUSED && challengeOf(answer) != null) {
-            reason(answer); // read to its end, the connection is used again
+            reason(answer); // drains the response, so that the connection is reused
             answer = post(request, body, limitMs, identity, challengeOf(answer));
         }
         nextChallenge.set(challengeOf(answer));
@@ -139,7 +138,7 @@ public final class ControlChannel {
         }
     }
 
-    /** A socket has no time limit for writing, so a timer closes it. */
+    /** Writes the body. Sockets have no write timeout, so a timer closes the connection. */
     private static void send(final HttpURLConnection http, final byte[] body, final int limitMs)
             throws IOException {
         http.setDoOutput(true);

@@ -2,21 +2,21 @@ package io.berth.control;
 
 import java.io.IOException;
 
-/** A control service says no. A route throws it, and the asker catches it with the same status. */
+/** An error response of a control service. A route throws it, and the client rethrows it. */
 public final class ControlException extends IOException {
-    /** The key may not do this. */
+    /** The key lacks permission for the request. */
     public static final int REFUSED = 403;
 
-    /** There is no such thing, or no such request. */
+    /** The resource or the route does not exist. */
     public static final int NOT_FOUND = 404;
 
-    /** It was tried and failed. */
+    /** The operation was attempted and failed. */
     public static final int FAILED = 409;
 
-    /** Worth asking again in a moment. */
+    /** The service is temporarily unavailable; retry shortly. */
     public static final int BUSY = 503;
 
-    /** There is no room for it. */
+    /** The disk or the quota has no space left. */
     public static final int FULL = 507;
 
     private static final long serialVersionUID = 1L;
@@ -28,12 +28,12 @@ public final class ControlException extends IOException {
         this.status = status;
     }
 
-    /** That of HTTP. */
+    /** Returns the HTTP status code. */
     public int status() {
         return status;
     }
 
-    /** Whether a failure is an answer with this status. */
+    /** Returns whether the failure is an error response with this status. */
     public static boolean is(final Throwable failure, final int status) {
         return failure instanceof ControlException answer && answer.status == status;
     }

@@ -12,33 +12,28 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Finds out who asks a control service. Where the cell requires keys, each request is signed
- * together with a challenge that counts once, so that what is overheard is of no use. Any thread.
+ * Authenticates requests to a control service. If the cluster requires keys, each request is signed
+ * together with a single-use challenge, so that it cannot be replayed. Thread-safe.
  */
 public final class ControlGate {
-    /** What signatures are made for. */
+    /** The purpose included in each signature, which makes it invalid for other protocols. */
     public static final String PURPOSE = "control";
 
-    /** Of the body of a request. */
     public static final int MAX_BODY_BYTES = 1 << 20;
 
-    /** Header of every request: a public key, or {@link #NO_KEY}. */
+    /** The header that every request carries: a public key, or {@link #NO_KEY}. */
     static final String KEY = "Berth-Key";
 
     static final String NO_KEY = "none";
     static final String CHALLENGE = "Berth-Challenge";
     static final String SIGNATURE = "Berth-Signature";
 
-    /** Header of a request with a body: its digest, which is signed in its place. */
+    /** The header with the request body's digest, which is signed instead of the body. */
     static final String BODY = "Berth-Body";
 
     private final Challenges challenges = new Challenges();
 
-    /**
-     * What is signed.
-     *
-     * @param bodyDigest null: there is no body.
-     */
+    /** Returns the bytes to sign. {@code bodyDigest} is null if the request has no body. */
     public static byte[] signed(
             final String challenge, final String request, final String bodyDigest) {
         return (challenge + ' ' + request + (bodyDigest == null ? "" : ' ' + bodyDigest))
@@ -46,14 +41,14 @@ public final class ControlGate {
     }
 
     /**
-     * Where signatures count, the answer gets a challenge for the next request.
+     * Authenticates a request. If keys are required, adds the next challenge to the response.
      *
-     * @return what the asker may do; null: it is not known, and no keys are required.
-     * @throws ControlException where it is not let in.
+     * @return the key's permissions, or null if the key is unknown and none is required.
+     * @throws ControlException if access is denied.
      */
     public Grant admit(final HttpExchange exchange, final AccessList list) throws ControlException {
         final Headers headers = exchange.getRequestHeaders();
-        // A browser names the page's origin in every POST, also where the name server lies.
+        // Reject browsers: they send Origin with every POST, even after DNS rebinding.
         if (!"POST".equals(exchange.getRequestMethod())
                 || headers.containsKey("Origin")
                 || !headers.containsKey(KEY)) {
@@ -77,7 +72,7 @@ public final class ControlGate {
         }
     }
 
-    /** The body of a request that was let in; empty where it has none. */
+    /** Reads an authenticated request's body and verifies its digest; empty if it has no body. */
     public static byte[] body(final HttpExchange exchange) throws IOException {
         final String digest = exchange.getRequestHeaders().getFirst(BODY);
         if (digest == null) {
@@ -96,7 +91,7 @@ public final class ControlGate {
         final String challenge = headers.getFirst(CHALLENGE);
         exchange.getResponseHeaders().set(CHALLENGE, challenges.issue());
         if (!headers.containsKey(SIGNATURE) || !challenges.redeem(challenge)) {
-            throw refused("a new challenge has to be signed");
+            throw refused("the request must be signed with a fresh challenge");
         }
         if (!key.hasSigned(
                 PURPOSE,

@@ -8,11 +8,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 
 /**
- * Records on their way to and from a control service. What is read has no null in it. A class of
- * its own, so that a process loads the library only when it is asked.
+ * Converts control service messages to and from JSON, rejecting nulls on input. It is a separate
+ * class so that a process loads Jackson only on first use.
  */
 public final class ControlJson {
-    /** Of one answer: a page of logs, in which a character may take six. */
+    /** The maximum response size. It fits a page of logs with six bytes per escaped character. */
     public static final int MAX_BYTES = 12 << 20;
 
     private static final ObjectMapper JSON =

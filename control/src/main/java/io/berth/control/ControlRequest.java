@@ -10,7 +10,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
 
-/** A request that the control service has let in, and the ways to answer it, once. */
+/** An authenticated request to the control service. A route responds to it exactly once. */
 public final class ControlRequest {
     private final HttpExchange exchange;
     private final Grant grant;
@@ -20,7 +20,7 @@ public final class ControlRequest {
         this.grant = grant;
     }
 
-    /** Null: the asker is not known, and the cell requires no keys. */
+    /** Returns the key's permissions, or null if the key is unknown and none is required. */
     public Grant grant() {
         return grant;
     }
@@ -29,14 +29,14 @@ public final class ControlRequest {
         require(known -> false, "an operator's key");
     }
 
-    /** Operators pass, too. */
+    /** Throws unless the key belongs to an owner of the tenant or to an operator. */
     public void requireOwner(final String tenant) throws ControlException {
         require(
                 known -> known.role() == KeyRole.OWNER && known.tenants().contains(tenant),
                 "the key of an owner of tenant " + tenant);
     }
 
-    /** Owners and operators pass, too. */
+    /** Throws unless the key belongs to a caller or owner of the tenant, or to an operator. */
     public void requireCaller(final String tenant) throws ControlException {
         require(
                 known -> known.tenants().contains(tenant),
@@ -52,7 +52,7 @@ public final class ControlRequest {
         }
     }
 
-    /** Empty where there is none. */
+    /** Returns a query parameter, or an empty string if it is absent. */
     public String parameter(final String name) {
         final String query = exchange.getRequestURI().getRawQuery();
         for (final String pair : (query == null ? "" : query).split("&")) {
@@ -77,7 +77,7 @@ public final class ControlRequest {
         return exchange.getRemoteAddress().getAddress().getHostAddress();
     }
 
-    /** Can be had once, within 10 s of the request; empty where there is none. */
+    /** Reads the body, which is empty if absent. Call only once, within 10 s of the request. */
     public byte[] body() throws IOException {
         return ControlGate.body(exchange);
     }
@@ -95,7 +95,7 @@ public final class ControlRequest {
         send(exchange, HttpURLConnection.HTTP_OK, "application/json", ControlJson.write(value));
     }
 
-    /** Begins an answer of any length, which ends when the route returns. */
+    /** Starts a chunked response, which ends when the route returns. */
     public OutputStream stream() throws IOException {
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
         return exchange.getResponseBody();
@@ -113,7 +113,7 @@ public final class ControlRequest {
             exchange.sendResponseHeaders(status, -1);
             return;
         }
-        // An asker that is still sending would see a broken connection instead of the answer.
+        // Drain the request, or a client that is still sending would see a broken connection.
         exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
         exchange.getResponseHeaders().set("Content-Type", type);
         exchange.sendResponseHeaders(status, bytes.length);

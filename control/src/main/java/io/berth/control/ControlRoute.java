@@ -2,12 +2,12 @@ package io.berth.control;
 
 import java.io.IOException;
 
-/** Answers the requests of one path of a node's control service, each on a thread of its own. */
+/** Handles the requests for one path of a node's control service, each on a separate thread. */
 public interface ControlRoute {
     /**
-     * Everybody whom the cell lets in gets here: the route checks the role.
+     * Handles a request. Any authenticated client gets here, so the route must check the role.
      *
-     * @throws IOException its message is the answer, unless that has begun.
+     * @throws IOException whose message is sent as the error, unless the response has started.
      */
     void serve(ControlRequest request) throws IOException;
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** Named values in the format of {@link Properties}: answers of the control service, manifests. */
+/** Named values in {@link Properties} format, used for control responses and manifests. */
 public final class Fields {
     private static final int MAX_BYTES = 256 << 10;
 
@@ -35,13 +35,13 @@ public final class Fields {
         return this;
     }
 
-    /** Adds each value under its key behind a prefix. */
+    /** Adds each entry under the name {@code prefix + key}. */
     public Fields withAll(final String prefix, final Map<?, Long> numbers) {
         numbers.forEach((key, value) -> with(prefix + key, value));
         return this;
     }
 
-    /** Empty where there is none. Without control characters: it may be printed. */
+    /** Returns a value, or "" if absent. Control characters become spaces for safe printing. */
     public String text(final String name) {
         return values.getProperty(name, "").replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ");
     }
@@ -50,7 +50,7 @@ public final class Fields {
         return parse(values.getProperty(name, ""));
     }
 
-    /** What {@link #withAll} has added. */
+    /** Returns the entries that {@link #withAll} added with this prefix. */
     public Map<String, Long> numbers(final String prefix) throws IOException {
         final Map<String, Long> numbers = new TreeMap<>();
         for (final String name : values.stringPropertyNames()) {

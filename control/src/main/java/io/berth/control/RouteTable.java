@@ -16,7 +16,7 @@ public final class RouteTable implements HttpHandler {
     public enum Login {
         /** Nothing. The route must not reveal or change any state. */
         NONE,
-        /** A key from the node's stored list, which may have been revoked while it was down. */
+        /** A key from the node's stored list, even if it was revoked while the node was down. */
         STORED_KEY,
         /** A key from the current list. The request is refused until the node has caught up. */
         CURRENT_KEY

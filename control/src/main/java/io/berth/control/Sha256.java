@@ -30,7 +30,7 @@ public final class Sha256 {
         }
     }
 
-    /** Copies a stream, unless it is longer than allowed, and returns its digest. */
+    /** Copies a stream and returns its digest. Throws if it exceeds {@code mostBytes}. */
     public static String copy(final InputStream in, final OutputStream out, final long mostBytes)
             throws IOException {
         final MessageDigest digest = start();

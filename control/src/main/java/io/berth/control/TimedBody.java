@@ -10,9 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
-/**
- * The body of an answer, with a time limit: the JDK waits for ever for a peer that stands still.
- */
+/** A response body with a timeout, because the JDK's client waits forever for a stalled peer. */
 final class TimedBody extends FilterInputStream {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 

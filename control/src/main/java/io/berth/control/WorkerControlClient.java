@@ -21,8 +21,8 @@ import java.util.concurrent.TimeoutException;
 import org.agrona.CloseHelper;
 
 /**
- * Asks the control service of a worker, never through a proxy. No thread waits for an answer, and a
- * node that never asks does not load this. Any thread.
+ * An asynchronous client of a worker's control service. It never uses a proxy, and is loaded only
+ * on first use. Thread-safe.
  */
 public final class WorkerControlClient {
     private static final Duration CONNECT = Duration.ofSeconds(2);
@@ -56,10 +56,10 @@ public final class WorkerControlClient {
     }
 
     /**
-     * @param question at most 16 KiB.
-     * @param limit until the answer begins. To read it there is as much again, at most 30 s.
-     * @return the answer as it comes, so that a node holds none whole; to be closed. Cancelling
-     *     hangs up. {@link #reason} puts a failure into words.
+     * @param question the request body, at most 16 KiB.
+     * @param limit the timeout for the response to start, and again (at most 30 s) for reading it.
+     * @return the streamed response, which the caller must close. Cancelling the future closes the
+     *     connection. {@link #reason} describes a failure.
      */
     public static CompletableFuture<InputStream> ask(
             final String address,
@@ -80,7 +80,7 @@ public final class WorkerControlClient {
         return call.answer.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Why a worker has not answered, in a few words. */
+    /** Returns a short description of why a request to a worker failed. */
     public static String reason(final String address, final Throwable problem) {
         final String port = "TCP " + address;
         for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
@@ -117,7 +117,7 @@ public final class WorkerControlClient {
                 .thenAccept(this::take)
                 .exceptionally(
                         problem -> {
-                            // A connection that was kept may have been closed just now.
+                            // Retry once: a pooled connection may just have been closed.
                             if (isFirst && !answer.isDone() && isBroken(unwrap(problem))) {
                                 attempt(false);
                             } else {

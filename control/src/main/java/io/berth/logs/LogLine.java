@@ -3,10 +3,10 @@ package io.berth.logs;
 /**
  * One line that a function has printed.
  *
- * @param timeMs since 1970, by the clock of its worker.
- * @param function its name, with {@code :N} where it is a published version.
- * @param invocationId in decimal; empty where the line belongs to no call.
- * @param requestId as the function was told it; may be empty.
+ * @param timeMs epoch time on the worker's clock.
+ * @param function the function's name, followed by {@code :N} for a published version.
+ * @param invocationId the call's ID in decimal, or empty if the line belongs to no call.
+ * @param requestId the request ID that the function received; may be empty.
  */
 public record LogLine(
         long timeMs,

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The answer to a {@link LogQuery}.
+ * The response to a {@link LogQuery}.
  *
- * @param lines the oldest first.
- * @param cut older lines were left out, as there were too many.
- * @param cursor by worker, the time up to which its lines are told.
- * @param unanswered by worker, why its lines are missing.
+ * @param lines the log lines, oldest first.
+ * @param cut whether older lines were omitted to fit the size limit.
+ * @param cursor for each worker, the time up to which its lines have been returned.
+ * @param unanswered for each worker that failed to respond, the reason.
  */
 public record LogPage(
         List<LogLine> lines,

@@ -3,13 +3,13 @@ package io.berth.logs;
 import java.util.Map;
 
 /**
- * Asks a node for the newest lines of a function on all workers.
+ * Asks a node for the newest log lines of a function on all workers.
  *
- * @param function a name for all its versions, or {@code NAME:QUALIFIER}.
- * @param call invocation id or request id; empty: all lines.
- * @param afterMs only lines that are younger; since 1970.
- * @param cursor of the page before, for the lines that came since; else empty.
- * @param lines 0 to {@link NewestLines#MOST_LINES}.
+ * @param function {@code NAME} for all versions, or {@code NAME:QUALIFIER}.
+ * @param call an invocation ID or request ID to filter by, or empty for all lines.
+ * @param afterMs the epoch time after which lines are returned.
+ * @param cursor the previous page's cursor, to get only newer lines; otherwise empty.
+ * @param lines the maximum number of lines, 0 to {@link NewestLines#MOST_LINES}.
  */
 public record LogQuery(
         String tenant,
@@ -18,16 +18,16 @@ public record LogQuery(
         long afterMs,
         Map<String, Long> cursor,
         int lines) {
-    /** At nodes and at workers. */
+    /** The path of the query on the control services of nodes and workers. */
     public static final String PATH = "/logs";
 
-    /** How long a node may take. */
+    /** The timeout for a node's response. */
     public static final int LIMIT_MS = 20_000;
 
-    /** Logs have no more of a request id. */
+    /** Function logs truncate request IDs to this length. */
     public static final int MOST_ID_LENGTH = 128;
 
-    /** Asks for all that came since a page. */
+    /** Returns the query for all lines logged since the given page. */
     public LogQuery after(final LogPage page) {
         return new LogQuery(tenant, function, call, afterMs, page.cursor(), NewestLines.MOST_LINES);
     }

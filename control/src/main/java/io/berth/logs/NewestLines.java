@@ -4,20 +4,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Merges lines by their time, and keeps the newest that fit into one answer. One thread. */
+/** Merges log lines by time, and keeps the newest that fit in one response. Not thread-safe. */
 public final class NewestLines {
     public static final int MOST_LINES = 10_000;
 
-    /** Of the texts of one answer. */
+    /** The maximum total length of the lines' text in one response. */
     public static final int MOST_CHARS = 1 << 20;
 
     private final List<LogLine> lines = new ArrayList<>();
     private final int most;
     private boolean isCut;
 
-    /**
-     * @throws IllegalArgumentException where no answer has so many.
-     */
     public NewestLines(final int most) {
         if (most < 0 || most > MOST_LINES) {
             throw new IllegalArgumentException("ask for 0 to " + MOST_LINES + " lines");
@@ -26,8 +23,9 @@ public final class NewestLines {
     }
 
     /**
-     * @param more lines of the same time keep their order.
-     * @param wereCut whether their source had older ones.
+     * Merges in more lines. Lines with equal timestamps keep their order.
+     *
+     * @param wereCut whether their source has already omitted older lines.
      */
     public void add(final List<LogLine> more, final boolean wereCut) {
         lines.addAll(more);
@@ -45,12 +43,12 @@ public final class NewestLines {
         lines.subList(0, first).clear();
     }
 
-    /** The oldest first. */
+    /** Returns the retained lines, oldest first. */
     public List<LogLine> lines() {
         return List.copyOf(lines);
     }
 
-    /** Whether any were left out. */
+    /** Returns whether any older lines were omitted. */
     public boolean isCut() {
         return isCut;
     }

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A {@link LogQuery} as a node passes it on. Workers know no tenants: ids tell functions apart.
+ * A {@link LogQuery} as forwarded to workers, which identify functions by ID instead of tenant.
  *
- * @param versions ids by the number of the published version; 0 is the function itself.
+ * @param versions function IDs by published version number; 0 stands for $LATEST.
  */
 public record WorkerLogQuery(
         String function, Map<Integer, Long> versions, String call, long afterMs, int lines) {
     /**
      * One worker's part of a {@link LogPage}.
      *
-     * @param untilMs all later lines are younger than this.
+     * @param untilMs the worker's next cursor: lines logged later have newer timestamps.
      */
     public record Answer(List<LogLine> lines, boolean cut, long untilMs) {}
 }

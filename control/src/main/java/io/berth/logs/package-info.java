@@ -1,4 +1,2 @@
-/**
- * Questions for the logs of functions, and their answers, as workers, nodes and tools know them.
- */
+/** Queries for function logs and their responses, shared by workers, nodes and tools. */
 package io.berth.logs;

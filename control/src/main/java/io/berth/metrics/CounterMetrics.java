@@ -2,13 +2,13 @@ package io.berth.metrics;
 
 import java.util.Map;
 
-/** Counters that a process keeps anyway, under the names that Prometheus wants. */
+/** Exports a process's existing counters under Prometheus metric names. */
 public final class CounterMetrics {
     private CounterMetrics() {}
 
     /**
-     * @param table a line for each: label of the counter, name of the metric, help.
-     * @param counters by label; one that is missing or below 0 is not known yet.
+     * @param table one line per metric: counter label, metric name and help text.
+     * @param counters values by label. Missing or negative values are unknown and are skipped.
      */
     public static void add(
             final Samples samples, final String table, final Map<String, Long> counters) {

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The setting that says where a process serves its metrics. */
+/** Parses the setting for the address at which a process serves HTTP, including its metrics. */
 public final class HttpAddress {
     public static final String KEY = "berth.http.address";
 
@@ -14,9 +14,7 @@ public final class HttpAddress {
 
     private HttpAddress() {}
 
-    /**
-     * @return not yet resolved; null: nothing is served.
-     */
+    /** Returns the configured address, unresolved, or null if it is not set. */
     public static InetSocketAddress read(final ProcessProperties properties) {
         final String text = properties.text(KEY);
         if (text == null) {

@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
-/** Makes the HTTP servers of a process. The JDK reads their bounds once, for all of them. */
+/** Creates the HTTP servers of a process. The JDK reads their limits once, for all servers. */
 public final class HttpServers {
-    /** Of one server. */
+    /** The connection limit per server. */
     public static final int MAX_CONNECTIONS = 256;
 
     static {
-        // Without these a peer that says nothing would hold its thread for ever.
+        // Without these timeouts, a silent peer would hold a thread forever.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "86400");
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
@@ -24,12 +24,12 @@ public final class HttpServers {
 
     private HttpServers() {}
 
-    /** One that listens and is not started yet. */
+    /** Returns a server that is bound to the address but not yet started. */
     public static HttpServer bind(final InetSocketAddress address) throws IOException {
         return HttpServer.create(address, 0);
     }
 
-    /** Has a server pass all requests to this handler. A response may take a day while it flows. */
+    /** Routes all requests to the handler. A response may take up to a day unless it stalls. */
     public static void serve(final HttpServer server, final HttpHandler handler) {
         server.createContext("/", handler).getFilters().add(new StallGuard(LONGEST_STALL));
     }

@@ -11,8 +11,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /**
- * Serves {@code /metrics}, {@code /live} and {@code /ready} on threads of its own. The library for
- * metrics is loaded at the first scrape.
+ * Serves {@code /metrics}, {@code /live} and {@code /ready} on dedicated threads. The Prometheus
+ * library is loaded at the first scrape.
  */
 public final class MetricsServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -36,8 +36,9 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     /**
-     * @param failure makes what is thrown of the line that says why the address cannot be had.
-     * @return null where the address is null.
+     * Starts a server, or returns null if the address is null.
+     *
+     * @param failure creates the exception to throw, from a message, if binding fails.
      */
     public static MetricsServer start(
             final InetSocketAddress address,
@@ -62,7 +63,6 @@ public final class MetricsServer implements AutoCloseable {
         }
     }
 
-    /** The port at which it listens. */
     public int port() {
         return server.getAddress().getPort();
     }
@@ -87,7 +87,7 @@ public final class MetricsServer implements AutoCloseable {
         }
     }
 
-    /** The metrics of a process and its JVM, as text of {@link Samples#CONTENT_TYPE}. */
+    /** Returns the metrics of a process and its JVM in Prometheus text format. */
     public static byte[] scrape(final Monitored process) throws IOException {
         final Samples samples = new Samples();
         process.collect(samples);
@@ -113,7 +113,7 @@ public final class MetricsServer implements AutoCloseable {
                 jvm.totalMemory() - jvm.freeMemory(),
                 "area",
                 "heap");
-        samples.add("jvm_memory_max_bytes", "Largest heap", jvm.maxMemory(), "area", "heap");
+        samples.add("jvm_memory_max_bytes", "Maximum heap size", jvm.maxMemory(), "area", "heap");
         return samples.toText();
     }
 

@@ -1,13 +1,13 @@
 package io.berth.metrics;
 
-/** A process as its {@link MetricsServer} sees it. Asked from that one's threads. */
+/** The health and metrics of a process. Called from the threads of its {@link MetricsServer}. */
 public interface Monitored {
-    /** Why the process should be started again; null: it lives. */
+    /** Returns why the process should be restarted, or null if it is live. */
     String whyNotLive();
 
-    /** Why it is of no use to the cell now; null: it is ready. */
+    /** Returns why the process cannot serve the cluster now, or null if it is ready. */
     String whyNotReady();
 
-    /** Adds its metrics. */
+    /** Adds the process's metrics to a scrape. */
     void collect(Samples samples);
 }

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The values of one scrape. */
+/** The metric values of one Prometheus scrape. */
 public final class Samples {
     public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
     private static final String TOTAL = "_total";
@@ -28,9 +28,9 @@ public final class Samples {
     Samples() {}
 
     /**
-     * A counter where the name ends in {@code _total}, else a gauge.
+     * Adds a counter if the name ends in {@code _total}, otherwise a gauge.
      *
-     * @param labels name and value in turn.
+     * @param labels alternating label names and values.
      */
     public void add(
             final String name, final String help, final double value, final String... labels) {
@@ -53,7 +53,7 @@ public final class Samples {
         }
     }
 
-    /** One value for each value of the label. */
+    /** Adds one sample per map entry, with the entry's key as the value of the label. */
     public void addEach(
             final String name,
             final String help,
@@ -63,8 +63,8 @@ public final class Samples {
     }
 
     /**
-     * @param bounds the last is infinity.
-     * @param counts of each bucket alone.
+     * @param bounds the buckets' upper bounds; the last is infinity.
+     * @param counts the count in each bucket, not cumulative.
      */
     public void addHistogram(
             final String name,
@@ -72,7 +72,7 @@ public final class Samples {
             final double[] bounds,
             final long[] counts,
             final double sum) {
-        // Counts are what peers have told: one that has overflowed must not fail the scrape.
+        // Peers report these counts, and an overflowed count must not fail the scrape.
         final long[] sound = Arrays.stream(counts).map(count -> Math.max(0, count)).toArray();
         all.metricSnapshot(
                 HistogramSnapshot.builder()

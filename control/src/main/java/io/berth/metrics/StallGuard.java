@@ -11,8 +11,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Closes the connection of a peer that stops reading a response. The JDK's own limit counts the
- * whole response, so it would also cut off a large backup that flows well.
+ * Closes the connection of a peer that stops reading a response. The JDK's own timeout covers the
+ * whole response, so it would also abort a large backup that is making progress.
  */
 final class StallGuard extends Filter {
     private static final int PIECE = 64 << 10;
@@ -79,7 +79,7 @@ final class StallGuard extends Filter {
             guard(out::close);
         }
 
-        /** An interrupt closes the channel on which a thread blocks. */
+        /** Runs a write with a timeout. The interrupt closes the channel on which it blocks. */
         private void guard(final Write write) throws IOException {
             final Thread writer = Thread.currentThread();
             final ScheduledFuture<?> alarm =

@@ -1,5 +1,2 @@
-/**
- * What nodes and workers serve over HTTP: metrics for Prometheus, and whether they live and are
- * ready.
- */
+/** Prometheus metrics and liveness and readiness probes, which processes serve over HTTP. */
 package io.berth.metrics;

@@ -26,7 +26,7 @@ public record AttemptQuery(long request, int attempt, long reachMs, long workerI
     private static final int BYTES = 4 * Long.BYTES + Integer.BYTES;
     private static final int CELL_EPOCH_SHIFT = 48;
 
-    /** Hashes a request's name. Nodes do this themselves, so tenants can't query each other. */
+    /** Hashes tenant and request name. Nodes do this, so no tenant can query another's runs. */
     public static long requestOf(final String tenant, final String name) {
         try {
             final byte[] text = (tenant.length() + ":" + tenant + name).getBytes(UTF_8);
@@ -66,7 +66,7 @@ public record AttemptQuery(long request, int attempt, long reachMs, long workerI
                 new AttemptQuery(
                         in.readLong(), in.readInt(), in.readLong(), in.readLong(), in.readLong());
         if (look.request < 0 || look.attempt < 1 || look.reachMs < 0) {
-            throw new IOException("a look has a number out of range");
+            throw new IOException("an attempt query has a field out of range");
         }
         return look;
     }

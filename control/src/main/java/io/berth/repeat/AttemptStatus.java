@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The response of one or all workers to an {@link AttemptQuery}. A {@link PastRun} follows if it is
- * ENDED.
+ * The response of one or all workers to an {@link AttemptQuery}. If the kind is ENDED, a {@link
+ * PastRun} follows it.
  *
  * @param workerId the worker on which the run was found.
  * @param roster the newest known version of the worker list.
@@ -59,7 +59,7 @@ public record AttemptStatus(Kind kind, long workerId, long roster, long memberMs
         final DataInputStream in = new DataInputStream(bytes);
         final int kind = in.readUnsignedByte();
         if (kind >= Kind.values().length) {
-            throw new IOException("a sighting of the unknown kind " + kind);
+            throw new IOException("unknown kind of attempt status: " + kind);
         }
         return new AttemptStatus(Kind.values()[kind], in.readLong(), in.readLong(), in.readLong());
     }

@@ -25,7 +25,7 @@ public record PastRun(
         ResultAttributes attributes,
         byte[] streamed,
         byte[] body) {
-    /** Encodes all but {@link #streamed} and {@link #body}, which follow it without a copy. */
+    /** Encodes all fields except {@link #streamed} and {@link #body}, which are sent uncopied. */
     public byte[] head() {
         final byte[][] texts = {
             attributes.contentType().getBytes(UTF_8),
@@ -71,7 +71,8 @@ public record PastRun(
     private static byte[] take(final InputStream in, final int length) throws IOException {
         final byte[] bytes = in.readNBytes(Math.max(0, Math.min(length, PayloadLimits.WHOLE)));
         if (bytes.length != length) {
-            throw new IOException("a past run has " + bytes.length + " of " + length + " bytes");
+            throw new IOException(
+                    "a stored result is truncated: " + bytes.length + " of " + length + " bytes");
         }
         return bytes;
     }

@@ -33,7 +33,7 @@ public final class Search {
         memberMs = Math.max(memberMs, said.memberMs());
     }
 
-    /** The merged result. It is final once a run is found or all responses have been added. */
+    /** Returns the merged status, which is final once a run is found or all have responded. */
     public AttemptStatus sighting() {
         return new AttemptStatus(kind, workerId, roster, memberMs);
     }
