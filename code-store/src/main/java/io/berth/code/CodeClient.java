@@ -29,20 +29,20 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Puts code on the disks of a majority of nodes, and gets it from any. Its methods block, bounded,
- * and fail with one line: a {@link ControlException} where nodes have said no. Any thread.
+ * Uploads code to a majority of nodes, and downloads it from any node. Thread-safe. Methods block
+ * with timeouts, and throw a {@link ControlException} if the nodes reject the request.
  */
 public final class CodeClient implements CodeSource {
-    /** Asks for the addresses of all nodes. */
+    /** The path that returns the addresses of all nodes. */
     public static final String NODES = "/code/nodes";
 
-    /** Announces a file; the answer has the number of its upload, 0 where the node has the file. */
+    /** The path that starts an upload and returns its ID, or 0 if the node has the file. */
     public static final String OFFER = "/code/offer";
 
-    /** A piece of an upload; the last is answered when the file is on the disk. */
+    /** The path for a piece of an upload. The last response is sent once the file is on disk. */
     public static final String PIECE = "/code/piece";
 
-    /** Asks for a file. */
+    /** The path that downloads a file. */
     public static final String GET = "/code/get";
 
     private static final int SILENCE_MS = 3_000;
@@ -52,10 +52,8 @@ public final class CodeClient implements CodeSource {
     private final AnyNode nodes;
 
     /**
-     * Connects to nothing yet.
-     *
-     * @param ingress of some or all nodes.
-     * @param key of an owner, a worker or an operator; gives null where there is none.
+     * @param ingress the endpoints of some or all nodes, to which the client connects on demand.
+     * @param key supplies an owner's, worker's or operator's key, or null if there is none.
      */
     public CodeClient(final String ingress, final Supplier<Identity> key) {
         nodes = new AnyNode(ingress, key);
@@ -65,7 +63,7 @@ public final class CodeClient implements CodeSource {
         order.forEach(nodes::tryLast);
     }
 
-    /** Stores a document, and returns its digest. Nodes keep it while their state names it. */
+    /** Stores a document and returns its digest. Nodes keep it while their state refers to it. */
     public String put(final String tenant, final byte[] document) throws IOException {
         if (document.length > Manifest.MAX_BYTES) {
             throw new BadCode(
@@ -82,7 +80,7 @@ public final class CodeClient implements CodeSource {
         return code.digest();
     }
 
-    /** Stores an archive. Nodes keep it while they keep a manifest that names it. */
+    /** Stores an archive. Nodes keep it while a stored manifest refers to it. */
     public void put(final String tenant, final Archive archive) throws IOException {
         new MajorityUpload(
                         new CodeKey(tenant, archive.digest()),
@@ -151,7 +149,7 @@ public final class CodeClient implements CodeSource {
         }
     }
 
-    /** A node that has no intact copy is asked for the other nodes, which may have one. */
+    /** Sends the request. If the node has no intact copy, learns the other nodes' addresses. */
     private <T> T send(final AnyNode.Request<T> request, final ControlChannel node)
             throws IOException {
         try {
@@ -178,13 +176,13 @@ public final class CodeClient implements CodeSource {
         }
     }
 
-    /** A node that is starting says so; one with too many connections closes the next. */
+    /** Returns whether a failure is transient: the node is starting or has too many connections. */
     static boolean mayPass(final IOException failure) {
         return ControlException.is(failure, ControlException.BUSY)
                 || failure.getClass() == SocketException.class;
     }
 
-    /** Waits before another attempt; false: there is none. */
+    /** Backs off before a retry, or returns false if no retries remain. */
     static boolean pause(final int attempt) {
         if (attempt == ATTEMPTS) {
             return false;
@@ -193,7 +191,7 @@ public final class CodeClient implements CodeSource {
         return true;
     }
 
-    /** One line of what each node said, with their status where those that answered agree. */
+    /** Merges the nodes' failures into one, keeping the HTTP status if all responses agree. */
     static IOException failure(final String what, final Map<String, IOException> byNode) {
         final Map<String, String> nodesByReason = new LinkedHashMap<>();
         final Set<Integer> statuses = new HashSet<>();

@@ -32,7 +32,7 @@ public final class KeyFinder {
         return file == null ? null : Identity.load(file);
     }
 
-    /** {@code ~/.config/berth/key}. */
+    /** Returns the user's default key file, {@code ~/.config/berth/key}. */
     public static Path usersFile() {
         final Path config = path(System.getenv("XDG_CONFIG_HOME"));
         return (config == null ? home().resolve(".config") : config).resolve("berth/key");

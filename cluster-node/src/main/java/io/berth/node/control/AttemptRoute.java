@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 
-/** Takes a look for the attempts at a request to all workers, or to the one that runs it. */
+/** Forwards an {@link AttemptQuery} to all workers, or only to the worker that runs the request. */
 public final class AttemptRoute implements ControlRoute {
     private static final Duration LIMIT = Duration.ofSeconds(4);
     private static final int AT_A_TIME = 64;
@@ -40,11 +40,11 @@ public final class AttemptRoute implements ControlRoute {
         final String tenant = request.parameter("tenant");
         request.requireCaller(tenant);
         final long only = request.number("worker");
-        // A node that is cut off hears of no new worker, and would miss a run there.
+        // A partitioned node does not learn of new workers, and would miss a run on them.
         if (only == 0 && !isSettled.getAsBoolean()) {
             throw new ControlException(ControlException.BUSY, "it is neither leader nor follower");
         }
-        // In this order: who joins meanwhile is asked needlessly, who is lost meanwhile counts.
+        // Keep this order: a worker that joins or is lost between the reads is still covered.
         final long roster =
                 service.look(
                         journal ->
@@ -80,7 +80,7 @@ public final class AttemptRoute implements ControlRoute {
         request.answer(search.sighting().toBytes(new byte[0]));
     }
 
-    /** Answers as soon as one has the run: a worker that hangs is then not waited for. */
+    /** Responds as soon as a worker reports the run, without waiting for hung workers. */
     private static boolean isFound(
             final List<WorkerContact> workers,
             final AttemptQuery look,
@@ -132,12 +132,12 @@ public final class AttemptRoute implements ControlRoute {
         }
     }
 
-    /** Only a connection whose answer was read to its end is used again. */
+    /** Reads to the end of the response, so that the connection can be reused. */
     private static void drain(final InputStream answer) {
         try {
             answer.read();
         } catch (final IOException cutOff) {
-            // what it had to say is counted
+            // The worker's status has already been recorded.
         }
     }
 }

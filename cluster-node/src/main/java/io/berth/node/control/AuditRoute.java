@@ -47,8 +47,8 @@ public final class AuditRoute implements ControlRoute {
     /**
      * Returns the tenants whose entries are shown.
      *
-     * @param grant the key of the reader; null in a cluster that requires none.
-     * @param asked the tenant that was asked for; empty for all that the reader may see.
+     * @param grant the reader's permissions; may be null if the cluster requires no keys.
+     * @param asked the requested tenant, or empty for all tenants that the reader may see.
      */
     static Predicate<String> visible(final Grant grant, final String asked)
             throws ControlException {

@@ -12,9 +12,9 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Answers a {@link LogQuery} of an owner or an operator. */
+/** Serves a {@link LogQuery} from a tenant's owner or an operator. */
 public final class CellLogsRoute implements ControlRoute {
-    /** Each may hold several MB. */
+    /** The limit on concurrent queries, each of which may hold several MB. */
     private static final int AT_ONCE = 4;
 
     private static final long TURN_S = 10;
@@ -54,7 +54,7 @@ public final class CellLogsRoute implements ControlRoute {
             }
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("it ends");
+            throw new InterruptedIOException("the node is stopping");
         }
     }
 }

@@ -14,18 +14,18 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 
 /**
- * The store of a node as {@link CodeClient} asks it. Owners read and write their tenants' code,
- * workers read all, callers nothing.
+ * Serves a node's code store to {@link CodeClient}. Owners may read and write their tenants' code,
+ * workers may read all code, and callers have no access.
  */
 final class CodeRoutes {
     private final NodeConfiguration configuration;
     private final CodeStore store;
     private final Quotas quotas;
 
-    /** Bounds the pieces in the heap. */
+    /** Limits the number of upload pieces held in memory. */
     private final Semaphore pieces = new Semaphore(16, true);
 
-    /** Looks up the code quota of a tenant in MB; 0 means that it has none. */
+    /** Looks up a tenant's code quota in MB; 0 means no quota. */
     interface Quotas {
         long of(String tenant) throws IOException;
     }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Asks one node for what operators need. Every wait is bounded. Any thread. */
+/** Sends operator requests to one node. Every wait has a timeout. Thread-safe. */
 public final class ControlClient implements NodeControl {
 
     private static final int REPORT_MS = 5_000;
@@ -31,25 +31,24 @@ public final class ControlClient implements NodeControl {
 
     /**
      * @param address the node's ingress, {@code host:port}.
-     * @param identity who asks; null: somebody without a key.
+     * @param identity the key that signs the requests, or null if there is none.
      */
     public ControlClient(final String address, final Identity identity) {
         channel = new ControlChannel(address, () -> identity);
     }
 
-    /** Where it asks. */
     public String address() {
         return channel.address();
     }
 
-    /** The cell as this node has it. */
+    /** Returns this node's view of the cluster. */
     public CellOverview overview() throws IOException {
         try (InputStream in = channel.open("/overview", null, REPORT_MS)) {
             return readOverview(in.readNBytes(ControlJson.MAX_BYTES));
         }
     }
 
-    /** A node of release 0.2 sends no load, which is then unknown. */
+    /** Parses an overview. Nodes of release 0.2 omit load figures, which become UNKNOWN. */
     public static CellOverview readOverview(final byte[] json) throws IOException {
         final ObjectNode cell = ControlJson.read(json, ObjectNode.class);
         cell.putIfAbsent("load", cell.pojoNode(CellOverview.FleetLoad.UNKNOWN));
@@ -61,15 +60,15 @@ public final class ControlClient implements NodeControl {
         return ControlJson.read(ControlJson.write(cell), CellOverview.class);
     }
 
-    /** Who the node is, and its counters. */
+    /** Returns the node's identity and counters. */
     public NodeReport report() throws IOException {
         return NodeReport.of(ask("/report", REPORT_MS));
     }
 
     /**
-     * Has the node restart; returns before it has ended.
+     * Requests a restart, and returns before the node has stopped.
      *
-     * @param run of its last report.
+     * @param run the {@link NodeReport#run} of the node's latest report.
      */
     public RestartMode restart(final long run) throws IOException {
         return RestartMode.EXIT.name().equals(ask("/restart?" + run, WORK_MS).text("mode"))

@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Does what only this node can: HTTP on the address and port number of its ingress. It reads
- * counters and files on threads of its own, so it is off the path of calls and needs no majority.
- * {@link ControlClient} is the other side.
+ * A node's HTTP control service, on the TCP port with its ingress address and number. It reads
+ * counters and files on dedicated threads, so it does not delay calls and needs no majority. {@link
+ * ControlClient} is its client.
  */
 public final class ControlServer implements AutoCloseable {
 
@@ -45,18 +45,16 @@ public final class ControlServer implements AutoCloseable {
     private volatile NodeAccess access;
     private HttpServer server;
 
-    /** What runs the node. */
+    /** Restarts the node; implemented by the process that hosts it. */
     public interface Restarts {
-        /**
-         * Throws one line where the node would not start again with its settings as they are now.
-         */
+        /** Throws with a one-line message if the node could not start with its current settings. */
         void check();
 
-        /** Returns at once. */
+        /** Triggers the restart and returns immediately. */
         void restart();
     }
 
-    /** Starts to serve. A node whose port can't be had runs without. */
+    /** Starts the server. If the port cannot be bound, logs a warning and serves nothing. */
     public ControlServer(
             final NodeConfiguration configuration,
             final Consumer<String> log,
@@ -66,7 +64,7 @@ public final class ControlServer implements AutoCloseable {
         routes = new RouteTable(() -> access.known(), this::hasCurrentKeys, ControlServer::reason);
         operator = new OperatorRoutes(configuration, log, restarts);
         operator.addTo(routes);
-        // A refusal would make the leader take this node for one that never syncs.
+        // Refusing this request would make the leader assume that this node never syncs to disk.
         openRoute(MajoritySync.PATH, request -> request.answer(new Fields().with("position", 0)));
 
         final String address = configuration.self().ingress();
@@ -88,30 +86,28 @@ public final class ControlServer implements AutoCloseable {
         }
     }
 
-    /** Serves a further path, once the node has caught up. To be called before {@link #admitBy}. */
+    /** Adds a route that is served once the node has caught up. Call before {@link #admitBy}. */
     public void route(final String path, final ControlRoute route) {
         routes.add(path, Login.CURRENT_KEY, route);
     }
 
-    /**
-     * Serves a path to anybody at any time. It must reveal nothing of the state and change nothing.
-     */
+    /** Adds a route that needs no key and is always served. It must not reveal or change state. */
     public void openRoute(final String path, final ControlRoute route) {
         routes.add(path, Login.NONE, route);
     }
 
-    /** Serves the code of the node that now runs. */
+    /** Serves the running node's code store. */
     public void serveCode(final CodeKeeper keeper) {
         new CodeRoutes(configuration, keeper.store(), keeper::quotaMb).addTo(this);
         operator.beforeBackup(keeper::look);
     }
 
-    /** Takes the keys from the node that now runs. */
+    /** Authenticates requests with the running node's access list from now on. */
     public void admitBy(final NodeAccess running) {
         access = running;
     }
 
-    /** Tells of the cell by the service that now runs. */
+    /** Serves cluster overviews from the running node's state machine. */
     public void watch(final ServiceWindow running) {
         operator.watch(running);
     }
@@ -128,12 +124,12 @@ public final class ControlServer implements AutoCloseable {
                 : String.valueOf(failure.getMessage());
     }
 
-    /** A node that has just joined its cell has them in a moment. */
+    /** Waits briefly if the node has joined the cluster but not caught up with the keys yet. */
     private boolean hasCurrentKeys() {
         return access.isCurrentWithin(0) || isSettled() && access.isCurrentWithin(CATCH_UP_MS);
     }
 
-    /** Whether the node leads or follows now. */
+    /** Returns whether the node is currently the leader or a follower. */
     public boolean isSettled() {
         return operator.isSettled();
     }

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Gives an owner one page of a tenant's functions without using the log. The request names a number
- * of log entries that the leader has reported, and any node that has applied that many answers. The
- * page therefore has every change that was acknowledged before.
+ * Serves one page of a tenant's functions to its owner without writing to the Raft log. The request
+ * carries an entry count reported by the leader, and any node that has applied that many entries
+ * responds. The page therefore includes every change acknowledged earlier.
  */
 public final class FunctionsRoute implements ControlRoute {
     public static final String PATH = "/functions";
@@ -28,8 +28,8 @@ public final class FunctionsRoute implements ControlRoute {
     private final CodeStore store;
 
     /**
-     * @param archiveBytes the size of the code by the digest of its manifest, if it was requested.
-     *     Manifests that this node lacks are left out.
+     * @param archiveBytes code sizes by manifest digest, if requested. Manifests that this node
+     *     lacks are omitted.
      */
     record Answer(FunctionListing listing, Map<String, Long> archiveBytes) {}
 

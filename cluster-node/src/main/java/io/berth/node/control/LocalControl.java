@@ -16,7 +16,7 @@ import java.util.function.Function;
 /**
  * Controls a node of any version through its directories, from its own process or another.
  *
- * @param cell what backups call its cell.
+ * @param cell the cluster's name as recorded in backups.
  */
 public record LocalControl(String cell, int node, Path nodeDir, Path aeronDir)
         implements NodeControl {
@@ -53,7 +53,7 @@ public record LocalControl(String cell, int node, Path nodeDir, Path aeronDir)
         if (kept.size() < NodeLog.KEPT_SNAPSHOTS
                 || position < 0
                 || position > kept.get(kept.size() - 1)) {
-            throw new IOException("it needs the log before position " + position);
+            throw new IOException("the node still needs the Raft log before position " + position);
         }
         return withLog(log -> log.purge(position));
     }
@@ -67,7 +67,7 @@ public record LocalControl(String cell, int node, Path nodeDir, Path aeronDir)
         }
     }
 
-    /** Numbers of devices mean something to one running kernel alone. */
+    /** Includes the boot ID, because device numbers are unique only within one running kernel. */
     private String diskId() {
         try {
             return Files.readAllLines(BOOT_ID) + " " + Files.getAttribute(nodeDir, "unix:dev");

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Puts one query to all workers, and reads their answers one after the other as they come. */
+/** Sends a log query to all workers, and reads their responses one at a time as they arrive. */
 final class LogGatherer {
     private static final int AT_ONCE = 256;
     private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -40,7 +40,7 @@ final class LogGatherer {
     }
 
     LogPage gather(final List<WorkerContact> workers) throws IOException, InterruptedException {
-        // One that was started again has the files of the dead one of its name.
+        // A restarted worker has the log files of its dead predecessor with the same name.
         final Map<String, WorkerContact> byName = new TreeMap<>();
         workers.forEach(one -> byName.merge(one.worker().name(), one, (a, b) -> isDead(a) ? b : a));
         int open = 0;

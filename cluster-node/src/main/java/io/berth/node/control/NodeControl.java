@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What only a running node can do with its data: by its files on this machine ({@link
- * LocalControl}) or over the network ({@link ControlClient}). A failure has one line that says why.
+ * Maintenance operations on a running node's data, through local files ({@link LocalControl}) or
+ * over the network ({@link ControlClient}). Exceptions have one-line messages.
  */
 public interface NodeControl {
     /**
      * The disk of a node.
      *
-     * @param id the same for nodes that share it.
-     * @param directory of the node, on its host.
-     * @param wantedBytes for the node's next snapshot.
+     * @param id equal for nodes that share the disk.
+     * @param directory the node's directory on its host.
+     * @param wantedBytes the free space that the node's next snapshot needs.
      */
     record Disk(String id, String directory, long freeBytes, long wantedBytes) {
         Fields toFields() {
@@ -37,22 +37,21 @@ public interface NodeControl {
         }
     }
 
-    /** How much room there is. */
     Disk disk() throws IOException;
 
-    /** Log positions of the snapshots that it keeps, the newest first. */
+    /** Returns the Raft log positions of the retained snapshots, newest first. */
     List<Long> snapshots() throws IOException;
 
     /**
-     * Has all nodes take a snapshot; returns at once.
+     * Requests a snapshot on all nodes, without waiting for it.
      *
-     * @return false: the node does not lead, or is taking one.
+     * @return false if the node is not the leader or is already taking a snapshot.
      */
     boolean requestSnapshot() throws IOException;
 
-    /** Deletes old snapshots and the log before a position, but none that its snapshots need. */
+    /** Deletes old snapshots and the log before a position, unless a retained snapshot needs it. */
     NodeLog.Purged purge(long position) throws IOException;
 
-    /** Writes its newest snapshot as a backup into a directory of this machine. */
+    /** Writes the node's newest snapshot as a backup into a local directory. */
     BackupManifest backup(Path directory) throws IOException;
 }

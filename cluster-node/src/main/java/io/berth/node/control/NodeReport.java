@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a node says of itself over the network.
+ * The identity and counters that a node reports over the network.
  *
- * @param ingress of all nodes, as its settings have them.
- * @param run another number after each start.
- * @param byLabel Berth's own counters.
- * @param byType the newest counter of each type.
+ * @param ingress the endpoints of all nodes, as configured on this node.
+ * @param run a random number that changes each time the node starts.
+ * @param byLabel Berth's own counters, by label.
+ * @param byType the newest Aeron counter of each type ID.
  */
 public record NodeReport(
         int node, String ingress, long run, Map<String, Long> byLabel, Map<Integer, Long> byType) {

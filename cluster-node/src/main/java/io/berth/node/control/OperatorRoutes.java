@@ -23,17 +23,14 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/**
- * The routes with which an operator inspects and maintains a node. {@link ControlClient} calls
- * them.
- */
+/** The routes with which an operator's {@link ControlClient} inspects and maintains a node. */
 final class OperatorRoutes {
     private final NodeConfiguration configuration;
     private final Consumer<String> log;
     private final ControlServer.Restarts restarts;
     private final LocalControl node;
 
-    /** Identifies this start of the node, so that a retried restart request restarts it once. */
+    /** Changes at each start, so that a retried restart request restarts the node only once. */
     private final long run = ThreadLocalRandom.current().nextLong();
 
     private volatile Runnable beforeBackup = () -> {};

@@ -14,11 +14,11 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Tells an owner how a tenant does. The leader alone answers, as it alone counts. */
+/** Serves a tenant's overview to its owner. Only the leader has the statistics and responds. */
 public final class TenantRoute implements ControlRoute {
     public static final String PATH = "/tenant";
 
-    /** However many ask, the service rests so many times as long as it has copied. */
+    /** Throttles copying: the next overview starts after this multiple of the last copy's time. */
     private static final int REST = 20;
 
     private static final long LONGEST_REST_NS = TimeUnit.SECONDS.toNanos(1);
@@ -28,7 +28,7 @@ public final class TenantRoute implements ControlRoute {
     private volatile long restedNs = System.nanoTime();
 
     /**
-     * @param timeMs by a monotonic clock of the leader.
+     * @param timeMs the time of the overview, on the leader's monotonic clock.
      */
     record Answer(int leader, long term, int nodes, long timeMs, TenantOverview tenant) {}
 

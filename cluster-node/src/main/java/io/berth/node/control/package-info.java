@@ -1,4 +1,2 @@
-/**
- * The HTTP service on a node's TCP port, its routes, and the clients that call it and the workers.
- */
+/** The HTTP control service on a node's TCP port, with its routes and clients. */
 package io.berth.node.control;
