@@ -14,10 +14,10 @@ import java.util.concurrent.locks.LockSupport;
  * codes: 0 after a graceful stop, 1 unexpected, 2 configuration, 3 port in use.
  */
 public final class BerthFrontEnd {
-    /** What its log says, before its URL, once it has its port. */
+    /** The text that precedes the URL in the log line written once the port is bound. */
     public static final String LISTENS = "listens at ";
 
-    /** The exit code for wrong settings: another start is no use. */
+    /** The exit code for an invalid configuration, which a restart does not fix. */
     public static final int USAGE = 2;
 
     private static final int UNEXPECTED = 1;
@@ -36,9 +36,9 @@ public final class BerthFrontEnd {
             System.exit(USAGE);
         }
         final ProcessLog log = new ProcessLog(System.err, "berth front end");
-        // It takes a stack trace for every 128th buffer.
+        // Netty's leak detector would record a stack trace for every 128th buffer.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
-        // Else it looks for a network card to name its channels by, and warns where there is none.
+        // Otherwise Netty derives channel IDs from a MAC address, and warns if it finds none.
         System.getProperties().putIfAbsent("io.netty.machineId", "02:00:00:00:00:00");
         // A peer could otherwise demand any number of handshakes on one connection.
         System.getProperties().putIfAbsent("jdk.tls.rejectClientInitiatedRenegotiation", "true");

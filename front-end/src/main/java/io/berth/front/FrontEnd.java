@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
-/** A running front end: its routes, its server and its clients of the cell. */
+/** A running front end: its routes, its HTTP server and its cluster clients. */
 public final class FrontEnd implements Monitored, AutoCloseable {
     private static final long CARE_PERIOD_MS = 1_000;
     private static final long LAST_ANSWERS_NS = TimeUnit.SECONDS.toNanos(1);
@@ -48,7 +48,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     /** Null without TLS. */
     private final ServerCertificate certificate;
 
-    /** Null unless it is configured. */
+    /** Null if no access log is configured. */
     private final AccessLog accessLog;
 
     private final CellClients cell;
@@ -118,9 +118,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     }
 
     /**
-     * Listens at once; calls wait until it has reached the cell.
+     * Starts listening immediately. Calls wait until the cluster is connected.
      *
-     * @throws IOException where its address can't be had.
+     * @throws IOException if the address cannot be bound.
      */
     public static FrontEnd start(final FrontEndSettings settings, final Consumer<String> log)
             throws IOException {
@@ -137,7 +137,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private void care() {
         while (!care.pause(CARE_PERIOD_MS)) {
-            // A call of a function URL would wait for a new session otherwise.
+            // Keep the admin session open, or function URL calls would wait for a new session.
             if (control.urls().isInUse()) {
                 cell.keepAlive();
             } else {
@@ -209,8 +209,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     }
 
     /**
-     * Lets calls finish. Those that take too long still get an answer: an SDK repeats what is cut
-     * off.
+     * Drains open calls. Calls that outlast the drain timeout still get a response, because an SDK
+     * would retry after a dropped connection.
      */
     @Override
     public void close() {

@@ -17,15 +17,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The settings of a front end; docs/front-end.md has their keys.
+ * The settings of a front end; docs/front-end.md lists their keys.
  *
- * @param keyFile its key for the cell; null: where clients look for one.
- * @param accessKeys null: there are none, and it serves this host alone.
- * @param calls what every call is allowed.
- * @param drainNs time for requests to be answered after SIGTERM.
- * @param tlsCertificate null: it serves plain HTTP.
- * @param tlsKey the file of the certificate, unless another is named.
- * @param accessLog null: there is none.
+ * @param keyFile the key for the cluster, or null to search the clients' default locations.
+ * @param accessKeys the callers' access keys, or null to serve only loopback without keys.
+ * @param calls the options, such as timeouts, that apply to every call.
+ * @param drainNs how long open requests may take to finish after SIGTERM.
+ * @param tlsCertificate the certificate file, or null to serve plain HTTP.
+ * @param tlsKey the private key file; defaults to the certificate file.
+ * @param accessLog the access log file, or null for none.
  */
 public record FrontEndSettings(
         InetSocketAddress address,
@@ -57,7 +57,7 @@ public record FrontEndSettings(
     }
 
     /**
-     * @throws ConfigurationException with one line about the first value that is wrong.
+     * @throws ConfigurationException with a one-line message about the first invalid value.
      */
     public static FrontEndSettings load(final Path file, final Consumer<String> warnings) {
         final ProcessProperties properties = ProcessProperties.load(file);
@@ -143,7 +143,7 @@ public record FrontEndSettings(
     private static InvokeOptions calls(final ProcessProperties properties) {
         final long callNs =
                 properties.durationNs("berth.front.call.timeout", 16 * 60 * SECOND, SECOND, DAY);
-        // By default a refusal comes before the Java SDK stops listening, after 30 s.
+        // The default rejects a waiting call before the Java SDK's 30 s read timeout expires.
         final long beginNs =
                 properties.durationNs("berth.front.begin.timeout", 25 * SECOND, SECOND / 10, DAY);
         return InvokeOptions.defaults()
@@ -154,7 +154,7 @@ public record FrontEndSettings(
                                 == AtLimit.WAIT);
     }
 
-    /** Where it is reached, such as {@code http://127.0.0.1:9000}. */
+    /** Returns the front end's URL, such as {@code http://127.0.0.1:9000}. */
     public String url() {
         return (tlsCertificate == null ? "http://" : "https://")
                 + NetUtil.toSocketAddressString(address.getHostString(), address.getPort());

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /live}, {@code /ready} and {@code /metrics}. They name no tenant, so they need no key. */
+/** Serves {@code /live}, {@code /ready} and {@code /metrics} without a key: none names a tenant. */
 final class HealthRoutes {
     private HealthRoutes() {}
 

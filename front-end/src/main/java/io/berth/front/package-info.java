@@ -1,2 +1,2 @@
-/** The front end's process: Lambda's API over HTTP before a cell. It keeps no state. */
+/** The front end: a stateless process that serves Lambda's HTTP API for a cluster. */
 package io.berth.front;

@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.agrona.CloseHelper;
 
 /**
- * The two clients of the cell that all routes share: one for calls, which is always connected, and
- * one for questions, which is there only while it is used. Safe from any thread.
+ * The two cluster clients that all routes share: one for calls, which is always connected, and an
+ * admin client for queries, which is connected only while in use. Thread-safe.
  */
 public final class CellClients implements AutoCloseable {
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(10);
@@ -33,7 +33,7 @@ public final class CellClients implements AutoCloseable {
     private final BerthClient calls;
     private final ReentrantLock asking = new ReentrantLock(true);
 
-    /** One thread of each tenant waits for {@link #asking}, so tenants take turns in the log. */
+    /** Per-tenant locks. Only one thread per tenant waits for {@link #asking}, for fairness. */
     private final Map<String, ReentrantLock> turns = new ConcurrentHashMap<>();
 
     private AdminClient admin;
@@ -41,14 +41,14 @@ public final class CellClients implements AutoCloseable {
     private String lastError;
     private long lastErrorNs;
 
-    /** Begins to connect. */
+    /** Starts connecting in the background. */
     public CellClients(final ClusterHandle cluster, final Consumer<String> log) {
         this.cluster = cluster;
         this.log = log;
         calls = connectForCalls();
     }
 
-    /** Begins to connect another client like {@link #calls}, which the caller must close. */
+    /** Starts connecting another client like {@link #calls}. The caller must close it. */
     public BerthClient connectForCalls() {
         return BerthClient.connect(
                 cluster.invokeContext()
@@ -59,10 +59,10 @@ public final class CellClients implements AutoCloseable {
 
     private static void configure(final ClientSettings.Draft settings) {
         settings.slotsWanted = ClientSettings.MAX_SLOTS;
-        settings.runsOutlive = true; // their SDKs ask another front end for them
+        settings.runsOutlive = true; // an SDK retry can fetch the result via another front end
     }
 
-    /** A cell that is down causes the same error with every attempt to reach it. */
+    /** Logs an error. Repeats, which are constant in an outage, are logged once a minute. */
     private synchronized void tell(final String error) {
         if (!error.equals(lastError)
                 || System.nanoTime() - lastErrorNs > TimeUnit.MINUTES.toNanos(1)) {
@@ -87,10 +87,9 @@ public final class CellClients implements AutoCloseable {
     }
 
     /**
-     * Asks the cell, one thread after the other. Blocks.
+     * Runs a blocking query on the admin client, one thread at a time.
      *
-     * @throws LambdaError where the cell does not answer or refuses the key, or an argument is
-     *     wrong.
+     * @throws LambdaError on a timeout, a denied key or an invalid argument.
      */
     public <T> T ask(final Function<AdminClient, T> question) {
         final long deadlineNs = System.nanoTime() + QUESTION_LIMIT.toNanos();
@@ -127,7 +126,7 @@ public final class CellClients implements AutoCloseable {
         }
     }
 
-    /** Whether the cell has that function, version or alias. Blocks. */
+    /** Returns whether the function, version or alias exists in the cluster. Blocks. */
     public boolean has(final FunctionName function) {
         if (!NameText.isPossible(function.name())) {
             return false;
@@ -151,13 +150,13 @@ public final class CellClients implements AutoCloseable {
     }
 
     /**
-     * Gives back the session and the threads for questions where none was asked for some seconds.
+     * Closes the admin client, freeing its session and threads, if it was idle for some seconds.
      */
     public void rest() {
         closeAdmin(KEPT_NS);
     }
 
-    /** Keeps the session for questions open instead, if there is one. Call it every second. */
+    /** Keeps an existing admin session open. Call every second, instead of {@link #rest}. */
     public void keepAlive() {
         if (asking.tryLock()) {
             try {
@@ -165,7 +164,7 @@ public final class CellClients implements AutoCloseable {
                     admin.keepAlive();
                 }
             } catch (final RuntimeException broken) {
-                // The next question connects again, and reports what is wrong.
+                // The next query reconnects and reports any error.
                 CloseHelper.quietClose(admin);
                 admin = null;
             } finally {
@@ -187,7 +186,7 @@ public final class CellClients implements AutoCloseable {
         }
     }
 
-    /** Every open call ends, with what is known of it. */
+    /** Closes both clients. Every open call completes with the outcome known so far. */
     @Override
     public void close() {
         calls.close();

@@ -10,16 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A function as a request names it. Region and account of an ARN choose nothing: the caller's key
- * names the tenant.
+ * A function as named in a request. An ARN's region and account are ignored: the caller's access
+ * key determines the tenant.
  *
- * @param qualifier a version, an alias or {@code $LATEST}; null: none was said.
+ * @param qualifier a version, an alias or {@code $LATEST}, or null if none was given.
  */
 public record FunctionName(String tenant, String region, String name, String qualifier) {
     public static final String LATEST = Qualifier.LATEST;
     public static final String ACCOUNT = "000000000000";
 
-    /** Both as Lambda's API defines them: refusals quote them. */
+    /** This pattern and the next match Lambda's API exactly, because error messages quote them. */
     private static final Pattern NAME =
             Pattern.compile(
                     "(arn:(aws[a-zA-Z-]*)?:lambda:)?((eusc-)?[a-z]{2}((-gov)|(-iso([a-z]?)))?-[a-z]+-\\d{1}:)?"
@@ -32,14 +32,14 @@ public record FunctionName(String tenant, String region, String name, String qua
     private static final int MAX_NAME = 256;
     private static final int MAX_QUALIFIER = 128;
 
-    /** By {@code {name}} in the path and {@code Qualifier} in the query. */
+    /** Parses the request's {@code name} path parameter and {@code Qualifier} query parameter. */
     public static FunctionName of(final Request request) {
         return parse(request.caller(), request.parameter("name"), request.query("Qualifier"));
     }
 
     /**
-     * @param text a name, a partial or a whole ARN, each with or without a qualifier.
-     * @param qualifier one that was said beside it; null: none.
+     * @param text a name, a partial ARN or a full ARN, each with or without a qualifier.
+     * @param qualifier a separately given qualifier, or null.
      */
     public static FunctionName parse(
             final Caller caller, final String text, final String qualifier) {
@@ -50,7 +50,7 @@ public record FunctionName(String tenant, String region, String name, String qua
         if (qualifier != null) {
             match(QUALIFIER, MAX_QUALIFIER, "qualifier", qualifier, violations);
         }
-        // The ARNs that a caller was given hold its region, also one such as "local".
+        // Accept the ARNs that Berth returns, even with a non-AWS region such as "local".
         final String own = text.startsWith("arn:") ? arnPrefix(caller.region()) : null;
         final boolean isOwn =
                 own != null && text.startsWith(own) && !NAME.matcher(own + "f").matches();
@@ -110,29 +110,25 @@ public record FunctionName(String tenant, String region, String name, String qua
         return "arn:aws:lambda:" + region + ':' + ACCOUNT + ":function:";
     }
 
-    /**
-     * @param other null: none.
-     */
     public FunctionName withQualifier(final String other) {
         return new FunctionName(tenant, region, name, other);
     }
 
-    /** Whether it means what is not published. */
+    /** Returns whether the name refers to the unpublished version, {@code $LATEST}. */
     public boolean isLatest() {
         return qualifier == null || qualifier.equals(LATEST);
     }
 
-    /** With the qualifier, if one was said. */
+    /** Returns the ARN, including the qualifier if one was given. */
     public String arn() {
         return arnPrefix(region) + name + (qualifier == null ? "" : ':' + qualifier);
     }
 
-    /** As the cell says it: {@code NAME} or {@code NAME:QUALIFIER}. */
+    /** Returns the name that the cluster uses: {@code NAME} or {@code NAME:QUALIFIER}. */
     public String inCell() {
         return isLatest() ? name : name + ':' + qualifier;
     }
 
-    /** The refusal where there is no such function. */
     public LambdaError notFound() {
         return LambdaError.notFound("Function not found: " + arn());
     }

@@ -1,2 +1,2 @@
-/** The cell as routes see it: its clients, and Lambda's names for its functions. */
+/** The cluster clients that the routes share, and the parsing of Lambda function names. */
 package io.berth.front.cell;

@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The files of the page, which lie beside this class. They are the same for everybody. */
+/** Serves the web console's static files, which are resources in this package. */
 final class PageFiles {
     private static final Pattern NAME = Pattern.compile("[a-z-]+\\.[a-z]+");
     private static final Map<String, String> TYPES =
@@ -22,7 +22,7 @@ final class PageFiles {
                     "svg",
                     "image/svg+xml");
 
-    /** Scripts from these files alone, no text as markup, and no frame around it. */
+    /** Allows only same-origin scripts, and forbids inserting strings as HTML and framing. */
     private static final String POLICY =
             "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 

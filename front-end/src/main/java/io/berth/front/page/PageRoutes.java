@@ -17,23 +17,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Serves the page. The tenant is always that of the visitor's key, never one that is asked for. */
+/** Serves the web console. The tenant always comes from the user's key, never a parameter. */
 public final class PageRoutes {
     private static final int THREADS = 4;
     private static final int LINES = 500;
     private static final int OVERVIEW_LIMIT_MS = 3_000;
 
-    /** The visitors of a tenant share an overview for so long. */
+    /** How long a tenant's overview is cached and shared among its users. */
     private static final long FRESH_MS = 800;
 
     private final AnyNode nodes;
     private final Map<String, CompletableFuture<byte[]>> overviews = new ConcurrentHashMap<>();
 
-    // Apart, so that a silent worker holds up neither the figures nor deployments.
+    // Separate pools, so that an unresponsive worker delays neither overviews nor deployments.
     private final TenantPool forOverviews = new TenantPool("berth-front-page", THREADS);
     private final TenantPool forLogs = new TenantPool("berth-front-logs", THREADS);
 
-    /** What the page says of a {@link LogQuery}. */
+    /** The fields of a {@link LogQuery} that the web console supplies. */
     record Wanted(String function, String call, Map<String, Long> cursor) {}
 
     public PageRoutes(final AnyNode nodes) {

@@ -1,2 +1,2 @@
-/** The page for people: its files, and what it asks of the cell for the tenant of its visitor. */
+/** The web console: its static files, and its queries to the cluster for the user's tenant. */
 package io.berth.front.page;

@@ -38,7 +38,7 @@ final class Attempt<T> {
     private final int number;
     private final long arrivedNs;
 
-    /** A version of the worker list whose workers all know of any later attempt that may run. */
+    /** A worker list version: any later attempt that may run is known to all workers in it. */
     private long roster;
 
     /** True if no earlier attempt has run or ever will. */
@@ -51,9 +51,9 @@ final class Attempt<T> {
     Attempt(final OnceInvoker front, final Invocation call, final ResultForm<T> form) {
         if (call.sdkInvocationId().length() > LONGEST_ID || call.attempt() > MAX_NUMBER) {
             throw LambdaError.invalidParameter(
-                    "amz-sdk-invocation-id may have "
+                    "amz-sdk-invocation-id may have at most "
                             + LONGEST_ID
-                            + " characters, and a request "
+                            + " characters, and a request at most "
                             + MAX_NUMBER
                             + " attempts");
         }
@@ -69,7 +69,7 @@ final class Attempt<T> {
 
     CompletableFuture<T> start() {
         if (call.attempt() == 0) {
-            // Unnumbered attempts all count as 1: drop an earlier refusal, as this one may run.
+            // Unnumbered attempts all count as 1. This one may run, so forget an earlier refusal.
             front.refusals.take(request, 2);
         }
         isClear = number == 1 || front.refusals.take(request, number);
@@ -154,9 +154,9 @@ final class Attempt<T> {
 
     private void onDoubt(final AttemptStatus sighting) {
         if (isClear && sighting.memberMs() > ageMs()) {
-            sendWith(sighting.roster()); // any later attempt is known to that worker
+            sendWith(sighting.roster()); // a worker older than this attempt saw any later one
         } else if (isClear && roster < 0) {
-            sendWith(0); // a worker that holds it back reports when it joined
+            sendWith(0); // a worker that refuses the run reports when it joined
         } else if (isClear && call.attempt() == 0 && !wasHeldBack) {
             sendWith(roster); // most unnumbered requests are first attempts: don't refuse them
         } else if (sighting.kind() == Kind.SILENT && ageMs() - heardMs < PATIENCE_MS) {

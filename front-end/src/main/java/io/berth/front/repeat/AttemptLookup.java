@@ -16,7 +16,7 @@ public interface AttemptLookup {
     record Question(String tenant, String request, int attempt, long reachMs, long workerId) {}
 
     /**
-     * @param run the earlier attempt's result; null unless the sighting is ENDED.
+     * @param run the earlier attempt's result; null unless the status is ENDED.
      */
     record Answer(AttemptStatus sighting, PastRun run) {
         public static final Answer NONE = new Answer(AttemptStatus.NONE, null);
