@@ -1,7 +1,7 @@
 package io.berth.simulation;
 
 import io.berth.simulation.check.CheckFailure;
-import io.berth.simulation.twin.ModelRun;
+import io.berth.simulation.reference.ModelRun;
 import java.util.function.UnaryOperator;
 
 /**

@@ -10,7 +10,7 @@ import io.berth.simulation.SimulatedWorker;
 import io.berth.simulation.Step;
 import io.berth.simulation.VirtualTime;
 import io.berth.simulation.World;
-import io.berth.simulation.twin.Twin;
+import io.berth.simulation.reference.Twin;
 import io.berth.simulation.view.HeldSlot;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.LiveWorker;

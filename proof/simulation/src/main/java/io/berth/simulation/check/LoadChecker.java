@@ -11,7 +11,7 @@ import io.berth.simulation.ReportedLoad;
 import io.berth.simulation.SimulatedWorker;
 import io.berth.simulation.Step;
 import io.berth.simulation.World;
-import io.berth.simulation.twin.LoadRules;
+import io.berth.simulation.reference.LoadRules;
 import io.berth.simulation.view.LiveLoad;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.LiveWorker;

@@ -1,10 +1,10 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.simulation.Call;
 import io.berth.simulation.check.CheckFailure;
-import io.berth.simulation.twin.NaiveRecords.Client;
-import io.berth.simulation.twin.NaiveRecords.Sweep;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Client;
+import io.berth.simulation.reference.NaiveRecords.Sweep;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import java.util.List;
 
 /** Models admission: clients may return within their grace period, workers per incarnation. */

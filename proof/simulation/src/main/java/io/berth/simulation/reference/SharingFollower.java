@@ -1,8 +1,8 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.simulation.check.CheckFailure;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
 import io.berth.simulation.view.LiveSandbox;
 import java.util.ArrayList;
 import java.util.HashSet;

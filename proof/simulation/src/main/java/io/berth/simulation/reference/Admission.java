@@ -1,14 +1,14 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.Call;
 import io.berth.simulation.LoadEvent;
 import io.berth.simulation.check.CheckFailure;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.Request;
-import io.berth.simulation.twin.NaiveState.Limit;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.Request;
+import io.berth.simulation.reference.NaiveState.Limit;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.LiveTenant;
 import io.berth.simulation.view.StateView;

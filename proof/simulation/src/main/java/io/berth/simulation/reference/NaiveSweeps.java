@@ -1,12 +1,12 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.NaiveReport;
-import io.berth.simulation.twin.NaiveRecords.Slot;
-import io.berth.simulation.twin.NaiveRecords.Sweep;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.NaiveReport;
+import io.berth.simulation.reference.NaiveRecords.Slot;
+import io.berth.simulation.reference.NaiveRecords.Sweep;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import io.berth.simulation.view.LiveSandbox;
 import java.util.List;
 

@@ -1,13 +1,13 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
-import static io.berth.simulation.twin.Reconciler.check;
+import static io.berth.simulation.reference.Reconciler.check;
 
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.LoadEvent;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.message.IngressMessage;

@@ -1,4 +1,4 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.simulation.Call;
 import io.berth.simulation.LoadEvent;

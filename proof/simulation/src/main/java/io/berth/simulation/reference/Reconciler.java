@@ -1,4 +1,4 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementKind;
@@ -6,14 +6,14 @@ import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.Call;
 import io.berth.simulation.LoadEvent;
 import io.berth.simulation.check.CheckFailure;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Client;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.Slot;
-import io.berth.simulation.twin.NaiveRecords.Worker;
-import io.berth.simulation.twin.NaiveState.Late;
-import io.berth.simulation.twin.NaiveState.Limit;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Client;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.Slot;
+import io.berth.simulation.reference.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveState.Late;
+import io.berth.simulation.reference.NaiveState.Limit;
 import io.berth.simulation.view.HeldSlot;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.LiveTenant;

@@ -1,15 +1,15 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
-import static io.berth.simulation.twin.LoadRules.CORE;
+import static io.berth.simulation.reference.LoadRules.CORE;
 
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.ReportedLoad;
 import io.berth.simulation.check.CheckFailure;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Slot;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Slot;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import io.berth.simulation.view.LiveLoad;
 import java.util.stream.Stream;
 

@@ -1,21 +1,21 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.simulation.Call;
-import io.berth.simulation.twin.NaiveRecords.Booking;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Cancelling;
-import io.berth.simulation.twin.NaiveRecords.Client;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.Request;
-import io.berth.simulation.twin.NaiveRecords.RequestState;
-import io.berth.simulation.twin.NaiveRecords.Slot;
-import io.berth.simulation.twin.NaiveRecords.Sweep;
-import io.berth.simulation.twin.NaiveRecords.Worker;
-import io.berth.simulation.twin.NaiveRecords.WorkerLink;
+import io.berth.simulation.reference.NaiveRecords.Booking;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Cancelling;
+import io.berth.simulation.reference.NaiveRecords.Client;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.Request;
+import io.berth.simulation.reference.NaiveRecords.RequestState;
+import io.berth.simulation.reference.NaiveRecords.Slot;
+import io.berth.simulation.reference.NaiveRecords.Sweep;
+import io.berth.simulation.reference.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.WorkerLink;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,14 +1,14 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
-import static io.berth.simulation.twin.LoadRules.CORE;
+import static io.berth.simulation.reference.LoadRules.CORE;
 
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.LoadEvent;
 import io.berth.simulation.check.CheckFailure;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;

@@ -1,12 +1,12 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Tenant;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Tenant;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import java.util.HashMap;
 import java.util.LongSummaryStatistics;
 import java.util.Map;

@@ -1,10 +1,10 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

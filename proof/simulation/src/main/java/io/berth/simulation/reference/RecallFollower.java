@@ -1,15 +1,15 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.Call;
 import io.berth.simulation.check.CheckFailure;
-import io.berth.simulation.twin.NaiveRecords.Booking;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Cancelling;
-import io.berth.simulation.twin.NaiveRecords.Client;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.Slot;
+import io.berth.simulation.reference.NaiveRecords.Booking;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Cancelling;
+import io.berth.simulation.reference.NaiveRecords.Client;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.Slot;
 import io.berth.simulation.view.LiveTenant;
 import io.berth.simulation.view.StateView;
 import java.util.ArrayList;

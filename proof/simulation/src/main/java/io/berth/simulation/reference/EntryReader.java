@@ -1,4 +1,4 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import static io.berth.wire.InvokeFlags.MAY_BOOK;
 import static io.berth.wire.InvokeFlags.MAY_WAIT;
@@ -12,14 +12,14 @@ import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.simulation.Call;
 import io.berth.simulation.ReportedLoad;
 import io.berth.simulation.check.CheckFailure;
-import io.berth.simulation.twin.NaiveRecords.Client;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.NaiveReport;
-import io.berth.simulation.twin.NaiveRecords.Request;
-import io.berth.simulation.twin.NaiveRecords.RequestState;
-import io.berth.simulation.twin.NaiveRecords.Tenant;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Client;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.NaiveReport;
+import io.berth.simulation.reference.NaiveRecords.Request;
+import io.berth.simulation.reference.NaiveRecords.RequestState;
+import io.berth.simulation.reference.NaiveRecords.Tenant;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import io.berth.wire.InvokeFlags;
 import java.util.List;
 

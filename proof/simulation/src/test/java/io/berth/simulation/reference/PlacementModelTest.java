@@ -1,4 +1,4 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

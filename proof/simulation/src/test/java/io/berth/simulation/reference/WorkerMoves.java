@@ -1,4 +1,4 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import static io.berth.simulation.Messages.message;
 
@@ -12,11 +12,11 @@ import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.simulation.Messages;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Cancelling;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.Slot;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Cancelling;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.Slot;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import java.util.List;
 import java.util.Random;
 

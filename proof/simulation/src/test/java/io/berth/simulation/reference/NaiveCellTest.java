@@ -1,4 +1,4 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,9 +6,9 @@ import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Worker;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Worker;
 import io.berth.simulation.view.StateView;
 import java.util.List;
 import org.junit.jupiter.api.Test;

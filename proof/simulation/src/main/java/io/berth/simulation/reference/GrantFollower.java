@@ -1,11 +1,11 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
-import static io.berth.simulation.twin.Reconciler.check;
+import static io.berth.simulation.reference.Reconciler.check;
 
 import io.berth.simulation.LoadEvent;
-import io.berth.simulation.twin.NaiveRecords.Box;
-import io.berth.simulation.twin.NaiveRecords.Function;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.Box;
+import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
 import io.berth.simulation.view.HeldSlot;
 
 /** Checks the state machine's grants and applies them to the reference model. */

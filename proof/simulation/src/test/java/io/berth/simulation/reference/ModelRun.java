@@ -1,4 +1,4 @@
-package io.berth.simulation.twin;
+package io.berth.simulation.reference;
 
 import static io.berth.simulation.Messages.message;
 
@@ -23,10 +23,10 @@ import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.CellIds;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.simulation.twin.NaiveRecords.Client;
-import io.berth.simulation.twin.NaiveRecords.Invocation;
-import io.berth.simulation.twin.NaiveRecords.Request;
-import io.berth.simulation.twin.NaiveRecords.RequestState;
+import io.berth.simulation.reference.NaiveRecords.Client;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
+import io.berth.simulation.reference.NaiveRecords.Request;
+import io.berth.simulation.reference.NaiveRecords.RequestState;
 import io.berth.wire.InvokeFlags;
 import java.util.ArrayList;
 import java.util.HashMap;
