@@ -21,10 +21,9 @@ import picocli.CommandLine.Option;
         name = "alloc",
         description = {
             "Measures what nodes, workers and the low-level client allocate for a call.",
-            "Starts three nodes and three workers, calls one function at a steady rate, and reads"
-                    + " what each process "
-                    + "counts for itself: bytes a second with nothing to do and under load, bytes a call,"
-                    + " garbage collections.",
+            "Starts three nodes and three workers and calls one function at a steady rate. For"
+                    + " each process, reports bytes per second when idle and under load, bytes per"
+                    + " call, and garbage collections.",
             "Exits with 1 when a call does not complete, or with --no-gc when a node collected"
                     + " garbage."
         })
@@ -33,41 +32,39 @@ public final class BenchAllocCommand extends ReportingCommand {
             names = "--rate",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Calls a second, 1 to 100000 (default: ${DEFAULT-VALUE}).")
+            description = "Calls per second, 1 to 100000 (default: ${DEFAULT-VALUE}).")
     public int ratePerSecond;
 
     @Option(
             names = "--duration",
             paramLabel = "S",
             defaultValue = "30",
-            description = "Seconds that are measured (default: ${DEFAULT-VALUE}).")
+            description = "Seconds to measure (default: ${DEFAULT-VALUE}).")
     public int seconds;
 
     @Option(
             names = "--warm-up",
             paramLabel = "S",
             defaultValue = "20",
-            description =
-                    "Seconds at the same rate before, not measured (default: ${DEFAULT-VALUE}).")
+            description = "Seconds of warm-up at the same rate (default: ${DEFAULT-VALUE}).")
     public int warmUpS;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
             defaultValue = "dev",
-            description = "Threads of a node: dev or low-latency (default: ${DEFAULT-VALUE}).")
+            description = "Node threading profile: dev or low-latency (default: ${DEFAULT-VALUE}).")
     public String profile;
 
     @Option(
             names = "--jvm-option",
             paramLabel = "OPTION",
-            description =
-                    "Option of the nodes' and workers' JVMs, after their own; may be repeated.")
+            description = "Extra JVM option for nodes and workers; may be repeated.")
     public List<String> jvmOptions = new ArrayList<>();
 
     @Option(
             names = "--no-gc",
-            description = "Fail when a node collected garbage while it was measured.")
+            description = "Fail if a node collects garbage during the measurement.")
     private boolean noCollection;
 
     @Override

@@ -49,11 +49,13 @@ import picocli.CommandLine.Option;
         name = "bench",
         description = {
             "Measures Berth's latency on this machine, compared with the layers that it is built on.",
-            "Without a subcommand: udp, echo, decision, invoke, booked, and the peers of a build with -Pbenchmarks, each in "
-                    + "processes of its own, take short turns, round by round: one operation at a time, constant rates (from "
-                    + "the moment an operation was due), and a full window. Whoever has no turn is stopped. Ratios are of the "
-                    + "same rounds, with a 90 %% interval. Exits with 1 when an operation was lost or answered twice, or an "
-                    + "election was held. Nothing else should run on the machine meanwhile."
+            "Without a subcommand, measures udp, echo, decision, invoke and booked, and the other"
+                    + " systems that a build with -Pbenchmarks adds. They run in short alternating"
+                    + " turns, and are paused between turns. Each is measured with one operation"
+                    + " at a time, at constant rates, and with --window operations outstanding."
+                    + " Ratios compare turns of the same round, with a 90 %% confidence interval."
+                    + " Exits with 1 if an operation is lost or gets two responses, or if an"
+                    + " election is held. Run it on an otherwise idle machine."
         },
         synopsisSubcommandLabel = "[COMMAND]")
 @Subcommands({
@@ -81,25 +83,28 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
             names = "--only",
             paramLabel = "A,B,…",
             description =
-                    "Only these: udp, echo, decision, invoke, booked, and the peers that were built.")
+                    "Measure only these: udp, echo, decision, invoke, booked, or a system added by"
+                            + " -Pbenchmarks.")
     private String only;
 
     @Option(
             names = "--quick",
-            description =
-                    "6 rounds of turns of 200 ms, one rate, warm-ups of at most 3 s: a first look.")
+            description = "Quick run: 6 rounds, 200 ms turns, one rate, warm-ups of up to 3 s.")
     private boolean quick;
 
     @Option(
             names = "--bookings",
             description =
-                    "Afterwards, for as many rounds: two clients that share booked slots, what that costs the nodes, and a leader that is killed.")
+                    "Also measure bookings: how two clients share slots, the cost to the nodes,"
+                            + " and the pause when the leader is killed.")
     private boolean bookings;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "Rounds, 20 to 1000, with --quick from 5 (default: 20; 6 with --quick).")
+            description =
+                    "Number of rounds, 20 to 1000, or from 5 with --quick (default: 20; 6 with"
+                            + " --quick).")
     private Integer rounds;
 
     @Option(
@@ -112,8 +117,8 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
             names = "--warm-up",
             paramLabel = "TIME",
             description =
-                    "Longest warm-up of a subject in a mode, up to 10m, a third of it at a constant"
-                            + " rate; over when four medians in a row are within a tenth"
+                    "Maximum warm-up per system and mode, up to 10m; a third runs at a constant"
+                            + " rate. Ends early when four consecutive medians are within 10 %%"
                             + " (default: 10s; 3s with --quick).")
     private Duration warmUp;
 
@@ -130,14 +135,15 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
             paramLabel = "LEVEL",
             defaultValue = "0",
             description =
-                    "What an answer survives: 0 in the kernels of a majority, 1 on its disks (default: ${DEFAULT-VALUE}).")
+                    "Durability of a response: 0 for the page cache of a majority of the nodes, 1"
+                            + " for their disks (default: ${DEFAULT-VALUE}).")
     private int sync;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
             defaultValue = "dev",
-            description = "Threads of a node: dev or low-latency (default: ${DEFAULT-VALUE}).")
+            description = "Node threading profile: dev or low-latency (default: ${DEFAULT-VALUE}).")
     private String profile;
 
     @Option(
@@ -149,13 +155,13 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description = "Draw latencies by percentile to FILE, .png or .svg.")
+            description = "Plot latency by percentile to FILE, .png or .svg.")
     private Path plot;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where logs and data stay (default: a temporary directory).")
+            description = "Keep logs and data in DIR (default: a temporary directory).")
     private Path directory;
 
     @Override
@@ -214,7 +220,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
         return value == null ? otherwise : value;
     }
 
-    /** Leaves out, with a word, what this machine does not have. */
+    /** Returns the subjects that this machine can run, and prints why the others are skipped. */
     private List<SubjectProvider> present(final List<SubjectProvider> chosen) {
         final List<SubjectProvider> present = new ArrayList<>();
         for (final SubjectProvider provider : chosen) {
@@ -270,7 +276,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
         }
     }
 
-    /** What was measured is gigabytes of log; what processes said is a few lines. */
+    /** Deletes everything but the process logs, because the Raft log can take gigabytes. */
     private void keepLogsOnly(final Path place) {
         try (Stream<Path> files = Files.walk(place)) {
             files.filter(Files::isRegularFile)
@@ -289,7 +295,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
         }
     }
 
-    // ---- what is said
+    // ---- output
 
     private void print(final LatencyPlan plan, final LatencyReport report) {
         out.println("machine: " + Machine.describe());
@@ -332,7 +338,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
                 .print(out);
     }
 
-    /** Where there is a rate that is asked for. */
+    /** Returns the load's target rate, or "-" if it has none. */
     private static Object rate(final Load load) {
         return load.ratePerS() > 0 ? load.ratePerS() : "-";
     }

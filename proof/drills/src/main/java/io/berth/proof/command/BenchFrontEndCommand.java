@@ -30,21 +30,23 @@ final class BenchFrontEndCommand extends ReportingCommand {
             paramLabel = "N",
             defaultValue = "5",
             description =
-                    "Rounds, 5 to 1000, with a second for each server (default: ${DEFAULT-VALUE}).")
+                    "Number of rounds, 5 to 1000; each loads every server for 1 s (default:"
+                            + " ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
             names = "--warm-up",
             paramLabel = "TIME",
             defaultValue = "25s",
-            description = "Load on each server before it is measured (default: ${DEFAULT-VALUE}).")
+            description = "Warm-up time for each server (default: ${DEFAULT-VALUE}).")
     private Duration warmUp;
 
     @Option(
             names = "--serverless",
             paramLabel = "DIR",
             description =
-                    "Also run one Node function on Berth and on serverless-offline, from where 'npm install serverless@3 serverless-offline@13' was run.")
+                    "Also compare a Node function on Berth and on serverless-offline. First run"
+                            + " 'npm install serverless@3 serverless-offline@13' in DIR.")
     private Path serverless;
 
     @Override

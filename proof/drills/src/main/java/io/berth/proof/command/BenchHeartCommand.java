@@ -34,10 +34,11 @@ import picocli.CommandLine.Option;
         name = "heart",
         description = {
             "Measures the placement state machine alone, each fleet in a JVM of its own.",
-            "Time and allocation of an operation come from JMH, as medians over the iterations; of the largest fleet "
-                    + "also the longest entries of storms, and the bytes of the state. Nothing else should run on the machine "
-                    + "meanwhile; cpu ns/op is processor time, which others add less to. What is measured and what it should "
-                    + "be: docs/performance.md."
+            "Reports the median time and allocation per operation, measured with JMH. For the"
+                    + " largest fleet it also reports the size of the state, and the slowest log"
+                    + " entries during bursts of events (storms). Run it on an otherwise idle"
+                    + " machine; cpu ns/op is CPU time, which other programs disturb less. See"
+                    + " docs/performance.md for definitions and targets."
         })
 public final class BenchHeartCommand extends ReportingCommand {
     private static final String SIZES = "1000,10000,100000,1000000";
@@ -57,7 +58,8 @@ public final class BenchHeartCommand extends ReportingCommand {
             names = "--sizes",
             paramLabel = "N1,N2,…",
             description =
-                    "Sandboxes of the fleets, 100 to 1000000 each (1k, 1m: default 1k,10k,100k,1m; --quick 1k,100k).")
+                    "Fleet sizes in sandboxes, 100 to 1m (default: 1k,10k,100k,1m; 1k,100k with"
+                            + " --quick).")
     private String sizes;
 
     @Option(
@@ -69,19 +71,19 @@ public final class BenchHeartCommand extends ReportingCommand {
 
     @Option(
             names = "--quick",
-            description = "Fewer and shorter iterations of smaller fleets: a first look.")
+            description = "Quick run with fewer, shorter iterations and smaller fleets.")
     private boolean quick;
 
     @Option(
             names = "--iterations",
             paramLabel = "N",
-            description = "Iterations that count, 1 to 100 (default: 5; 3 with --quick).")
+            description = "Measured iterations, 1 to 100 (default: 5; 3 with --quick).")
     private Integer iterations;
 
     @Option(
             names = "--warm-ups",
             paramLabel = "N",
-            description = "Iterations before them, 0 to 100 (default: 3; 2 with --quick).")
+            description = "Warm-up iterations, 0 to 100 (default: 3; 2 with --quick).")
     private Integer warmUps;
 
     @Option(
@@ -94,12 +96,12 @@ public final class BenchHeartCommand extends ReportingCommand {
     @Option(
             names = "--repetitions",
             paramLabel = "N",
-            description = "Times that each storm comes, 1 to 100 (default: 3; 2 with --quick).")
+            description = "Repetitions of each storm, 1 to 100 (default: 3; 2 with --quick).")
     private Integer repetitions;
 
     @Option(
             names = "--no-huge-pages",
-            description = "Leave the heap in small pages, to see what looking them up costs.")
+            description = "Do not use huge pages for the heap, to measure their benefit.")
     private boolean noHugePages;
 
     @Option(

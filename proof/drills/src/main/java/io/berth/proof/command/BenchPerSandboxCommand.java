@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
         name = "per-sandbox",
         description = {
             "Measures bursts of calls that each wait 100 ms, in sandboxes that take 64 at once.",
-            "The floor has a synthetic sandbox for each call. Starts one node and one worker."
+            "The baseline, named floor, uses a synthetic sandbox per call. Starts one node and one"
+                    + " worker."
         })
 public final class BenchPerSandboxCommand extends ReportingCommand {
     private static final double MAX_RATIO = 1.2;
@@ -28,15 +29,14 @@ public final class BenchPerSandboxCommand extends ReportingCommand {
             names = "--calls",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Calls of a burst, 64 to 1024 (default: ${DEFAULT-VALUE}).")
+            description = "Calls per burst, 64 to 1024 (default: ${DEFAULT-VALUE}).")
     private int calls;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "15",
-            description =
-                    "Bursts of each function that are measured, 5 to 1000 (default: ${DEFAULT-VALUE}).")
+            description = "Measured bursts per function, 5 to 1000 (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Override

@@ -26,7 +26,8 @@ public final class BenchProcessCommand extends ReportingCommand {
             paramLabel = "N",
             defaultValue = "30",
             description =
-                    "Cold starts, 1 to 1000, after as many to warm up (default: ${DEFAULT-VALUE}).")
+                    "Cold starts to measure, 1 to 1000; an equal number runs first as warm-up"
+                            + " (default: ${DEFAULT-VALUE}).")
     private int starts;
 
     @Option(
@@ -34,7 +35,8 @@ public final class BenchProcessCommand extends ReportingCommand {
             paramLabel = "N",
             defaultValue = "10000",
             description =
-                    "Warm calls of each function, 1 to 1000000, after as many to warm up (default: ${DEFAULT-VALUE}).")
+                    "Warm calls to measure per function, 1 to 1000000; an equal number runs first"
+                            + " as warm-up (default: ${DEFAULT-VALUE}).")
     private int calls;
 
     @Override

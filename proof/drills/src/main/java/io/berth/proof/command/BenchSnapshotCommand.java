@@ -24,9 +24,9 @@ import picocli.CommandLine.Option;
         name = "snapshot",
         description = {
             "Measures how long a client waits while a cluster of real processes takes a snapshot.",
-            "Fills the cluster with sandboxes and takes snapshots while a client invokes at a constant rate: how long "
-                    + "it waits for a placement, and whether a node holds an election. Exits with 1 when one does, or when an "
-                    + "invocation is lost."
+            "Fills a cluster with sandboxes and takes snapshots while a client calls at a constant"
+                    + " rate. Reports how long calls wait for placement. Exits with 1 if an"
+                    + " election is held or an invocation is lost."
         })
 public final class BenchSnapshotCommand extends ReportingCommand {
     private static final double NS_PER_MS = 1e6;
@@ -35,49 +35,48 @@ public final class BenchSnapshotCommand extends ReportingCommand {
             names = "--sandboxes",
             paramLabel = "N",
             defaultValue = "100000",
-            description = "Sandboxes of the state, 1 to 450000 (default: ${DEFAULT-VALUE}).")
+            description = "Number of sandboxes, 1 to 450000 (default: ${DEFAULT-VALUE}).")
     public int sandboxes;
 
     @Option(
             names = "--functions",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Functions they belong to, 1 to 10000 (default: ${DEFAULT-VALUE}).")
+            description = "Number of functions, 1 to 10000 (default: ${DEFAULT-VALUE}).")
     public int functions;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
             defaultValue = "dev",
-            description = "Threads of a node: dev or low-latency (default: ${DEFAULT-VALUE}).")
+            description = "Node threading profile: dev or low-latency (default: ${DEFAULT-VALUE}).")
     public String profile;
 
     @Option(
             names = "--failover-profile",
             paramLabel = "NAME",
             defaultValue = "default",
-            description =
-                    "How soon a dead leader is replaced: default or fast (default: ${DEFAULT-VALUE}).")
+            description = "Failover timeouts: default or fast (default: ${DEFAULT-VALUE}).")
     public String failoverProfile;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
             defaultValue = "200",
-            description = "Invocations a second, 1 to 10000 (default: ${DEFAULT-VALUE}).")
+            description = "Invocations per second, 1 to 10000 (default: ${DEFAULT-VALUE}).")
     public int ratePerSecond;
 
     @Option(
             names = "--snapshots",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Snapshots, one after another, 1 to 20 (default: ${DEFAULT-VALUE}).")
+            description = "Number of snapshots, 1 to 20 (default: ${DEFAULT-VALUE}).")
     public int snapshots;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where logs and data stay (default: a temporary directory).")
+            description = "Keep logs and data in DIR (default: a temporary directory).")
     public Path directory;
 
     @Override

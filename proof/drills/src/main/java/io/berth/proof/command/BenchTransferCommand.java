@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
         name = "transfer",
         description = {
             "Measures payloads of 6 MB: their speed compared with a bare Aeron stream, and their effect on small calls.",
-            "One client makes 100 small calls a second, in turns alone and beside four transfers of 10 MB/s each to the same worker."
+            "One client makes 100 small calls per second, alternately with and without four"
+                    + " concurrent transfers of 10 MB/s to the same worker."
         })
 public final class BenchTransferCommand extends ReportingCommand {
     @Option(

@@ -3,12 +3,11 @@ package io.berth.proof.command;
 import io.berth.client.InvokeClientContext;
 import picocli.CommandLine.Option;
 
-/** Whether the clients of a command book: the switch of the client library, for this process. */
+/** The {@code --no-bookings} option, which disables bookings for all clients in this process. */
 final class BookingOptions {
     @Option(
             names = "--no-bookings",
-            description =
-                    "Send every call through the log; otherwise a function that is called often keeps its slots.")
+            description = "Send every call through the Raft log instead of booking slots.")
     void noBookings(final boolean isGiven) {
         if (isGiven) {
             System.setProperty(InvokeClientContext.BOOKINGS, "off");

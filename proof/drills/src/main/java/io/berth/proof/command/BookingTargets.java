@@ -13,7 +13,7 @@ import io.berth.proof.failover.FailoverSettings;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What {@code berth bench --bookings} measures after the turns, each part on a new cell. */
+/** The extra measurements of {@code berth bench --bookings}, each on a new cluster. */
 final class BookingTargets {
     private BookingTargets() {}
 

@@ -21,10 +21,12 @@ import picocli.CommandLine.Option;
         name = "demo",
         description = {
             "Replays a real cloud's load on a local cluster and kills the leader, in about a minute.",
-            "Starts nodes and workers on this machine, replays a slice of a public trace on them, kills the leader half-way, "
-                    + "goes on, starts it again, and says what came of every single invocation. Leaves nothing behind.",
-            "Exits with 1 unless nothing is lost, no slot was granted twice, the digests are equal on all nodes, what "
-                    + "clients and workers recorded keeps every promise, and at least 99.5 %% of the invocations completed."
+            "Starts nodes and workers on this machine and replays part of a public trace. Kills"
+                    + " the leader halfway, restarts it, and accounts for every invocation."
+                    + " Removes the cluster afterwards.",
+            "Exits with 1 if an invocation is lost, a slot is granted twice, the nodes' digests"
+                    + " differ, the recorded history violates a guarantee, or fewer than 99.5 %%"
+                    + " of the invocations complete."
         })
 public final class DemoCommand extends ReportingCommand implements ProofCommand {
     private static final long MINUTE_MS = 60_000;
@@ -34,7 +36,7 @@ public final class DemoCommand extends ReportingCommand implements ProofCommand 
             paramLabel = "N",
             defaultValue = "30",
             description =
-                    "How many times faster than it happened: arrivals, run times and keep-alive (default: ${DEFAULT-VALUE}).")
+                    "Speed-up of arrivals, run times and keep-alive (default: ${DEFAULT-VALUE}).")
     private int factor;
 
     @Option(
@@ -42,40 +44,39 @@ public final class DemoCommand extends ReportingCommand implements ProofCommand 
             paramLabel = "MINUTE",
             defaultValue = "300",
             description =
-                    "First minute of the day that is replayed, from 0 (default: ${DEFAULT-VALUE}).")
+                    "First minute of the trace to replay, from 0 (default: ${DEFAULT-VALUE}).")
     private int fromMinute;
 
     @Option(
             names = "--minutes",
             paramLabel = "N",
             defaultValue = "20",
-            description = "Minutes of the day that are replayed (default: ${DEFAULT-VALUE}).")
+            description = "Minutes of the trace to replay (default: ${DEFAULT-VALUE}).")
     private int minutes;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description =
-                    "Seed of arrivals within a minute and of run times (default: ${DEFAULT-VALUE}).")
+            description = "Random seed for arrivals and run times (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
             names = "--trace",
             paramLabel = "DIR",
             description =
-                    "Directory of another trace of this form (default: the sample that comes with Berth).")
+                    "Directory of a trace in the Azure Functions 2019 format (default: the bundled"
+                            + " sample).")
     private Path trace;
 
     @Option(
             names = "--failover-profile",
             paramLabel = "NAME",
             defaultValue = "default",
-            description =
-                    "How soon a dead leader is replaced: default or fast (default: ${DEFAULT-VALUE}).")
+            description = "Failover timeouts: default or fast (default: ${DEFAULT-VALUE}).")
     private String failoverProfile;
 
-    @Option(names = "--no-kill", hidden = true, description = "Leave the leader alone.")
+    @Option(names = "--no-kill", hidden = true, description = "Do not kill the leader.")
     private boolean noKill;
 
     @Option(

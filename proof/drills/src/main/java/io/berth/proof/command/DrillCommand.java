@@ -36,9 +36,9 @@ import picocli.CommandLine.Parameters;
         name = "drill",
         description = {
             "Injects faults into a cluster of real processes, and checks Berth's guarantees.",
-            "Each drill starts a cluster of its own on this machine, has it fail under load, and leaves nothing behind.",
-            "docs/failure-modes.md says for each what clients and workers see, for how long, and what an operator does.",
-            "Exits with 1 when a promise did not hold; a drill that cannot run here is skipped with its reason."
+            "Each drill starts its own local cluster, injects a fault under load, and cleans up.",
+            "See docs/failure-modes.md for each fault's effects and how to respond to it.",
+            "Exits with 1 if a guarantee is violated. Drills that cannot run here are skipped."
         })
 public final class DrillCommand extends ReportingCommand implements ProofCommand {
     private static final String ALL = "all";
@@ -47,15 +47,14 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     @Parameters(
             arity = "1..*",
             paramLabel = "NAME",
-            description = "Drills to run one after another; 'all': every one; 'list': say which.")
+            description = "Drills to run in order; 'all' runs every drill, 'list' lists them.")
     private List<String> names;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
             defaultValue = "default",
-            description =
-                    "How soon a dead leader is replaced: default or fast (default: ${DEFAULT-VALUE}).")
+            description = "Failover timeouts: default or fast (default: ${DEFAULT-VALUE}).")
     private String profile;
 
     @Option(
@@ -63,22 +62,22 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             paramLabel = "N",
             defaultValue = "200",
             description =
-                    "Invocations a second beside the failure, 10 to 10000 (default: ${DEFAULT-VALUE}).")
+                    "Invocations per second during the drill, 10 to 10000 (default:"
+                            + " ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Seed of what a drill draws at random (default: ${DEFAULT-VALUE}).")
+            description = "Seed for the drills' random choices (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
             names = "--sessions",
             paramLabel = "N",
             split = ",",
-            description =
-                    "Numbers of sessions of the drill 'sessions' (default: 1,50,100,250,500).")
+            description = "Session counts for the drill 'sessions' (default: 1,50,100,250,500).")
     private List<Integer> sessions = ClientDrills.SESSIONS;
 
     @Option(
@@ -91,13 +90,13 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             names = "--rounds",
             paramLabel = "N",
             description =
-                    "Rounds that a drill draws from the seed, 0 to 1000 (default: 5 for 'partition', after its named cases; 50 for 'power-loss'; 200 for 'corruption').")
+                    "Number of random rounds, 0 to 1000 (default: 5 for 'partition', after its"
+                            + " named cases; 50 for 'power-loss'; 200 for 'corruption').")
     private Integer rounds;
 
     @Option(
             names = "--measure-only",
-            description =
-                    "Measure times and don't judge them: for a machine that does other work besides.")
+            description = "Report missed time limits without failing; for a busy machine.")
     private boolean measuresOnly;
 
     @Option(
@@ -110,19 +109,19 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             names = "--per-sandbox",
             paramLabel = "N",
             defaultValue = "1",
-            description =
-                    "Calls that a sandbox of each function takes at once, 1 to 64 (default: ${DEFAULT-VALUE}).")
+            description = "Concurrent calls per sandbox, 1 to 64 (default: ${DEFAULT-VALUE}).")
     private int perSandbox;
 
     @Option(
             names = "--transfers",
             description =
-                    "Every tenth call of a load carries 300 kB each way; half of them read a stream.")
+                    "Give every tenth call a 300 kB payload and result, and stream half of those"
+                            + " results.")
     private boolean transfers;
 
     @Option(
             names = "--processes",
-            description = "Each sandbox is a process, in Python; meant for the drills for workers.")
+            description = "Run each sandbox as a Python process; meant for the worker drills.")
     private boolean processes;
 
     @Mixin private BookingOptions bookings;
@@ -176,7 +175,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     private void list() {
         TextTable.of(Drills.ALL)
                 .column("drill", Drill::name)
-                .column("what fails, and what is promised", Drill::summary)
+                .column("fault and guarantee", Drill::summary)
                 .print(out);
     }
 
@@ -221,7 +220,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         }
         return report.passed()
                 ? "passed, " + report.checks() + " checks, " + report.seconds() + " s"
-                : "FAILED, " + report.violations().size() + " promises did not hold";
+                : "FAILED, " + report.violations().size() + " guarantees violated";
     }
 
     private void print(final List<DrillReport> reports) {

@@ -31,10 +31,12 @@ import picocli.CommandLine.Option;
         name = "explore",
         description = {
             "Explores every order of events in a small cluster, to a given depth, and checks each state.",
-            "The world is the real state machine and the real client and worker protocols; deliveries, ends, time, "
-                    + "cancels and faults are the choices. States that are the same are explored once. What is found is printed "
-                    + "with the shortest choices that lead to it, which --path takes again. Ctrl-C ends it with what is "
-                    + "reported so far. What is checked, and how far this was taken: docs/correctness.md."
+            "Runs the real state machine and the real client and worker protocols. Each step is a"
+                    + " choice: deliver a message, finish a run, advance time, cancel a call or"
+                    + " inject a fault. Equal states are explored once. A violation is printed"
+                    + " with the shortest sequence of choices that causes it, which --path"
+                    + " replays. Ctrl-C stops and prints the results so far. See"
+                    + " docs/correctness.md for the checks and their coverage."
         })
 public final class ExploreCommand extends ReportingCommand implements ProofCommand {
     private static final int MAX_DEPTH = 1_000;
@@ -44,13 +46,13 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
     @Option(
             names = "--depth",
             paramLabel = "N",
-            description = "Most choices in a row (default: what each scenario names).")
+            description = "Maximum number of steps (default: set by each scenario).")
     private Integer depth;
 
     @Option(
             names = "--scenario",
             paramLabel = "NAME",
-            description = "One scenario; see --list (default: all, one after the other).")
+            description = "Explore only this scenario; see --list (default: all).")
     private String name;
 
     @Option(
@@ -58,20 +60,20 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
             paramLabel = "M",
             defaultValue = "20000000",
             description =
-                    "Begin no new depth with this many different states (default: ${DEFAULT-VALUE}).")
+                    "Go no deeper once M distinct states are known (default: ${DEFAULT-VALUE}).")
     private long maxStates;
 
     @Option(
             names = "--max-time",
             paramLabel = "D",
-            description = "Longest time for each scenario, like 90s or 10m (default: no bound).")
+            description = "Time limit per scenario, such as 90s or 10m (default: none).")
     private Duration maxTime;
 
     @Option(
             names = "--threads",
             paramLabel = "T",
             defaultValue = "1",
-            description = "Threads that share the work (default: ${DEFAULT-VALUE}).")
+            description = "Number of threads (default: ${DEFAULT-VALUE}).")
     private int threads;
 
     @Option(
@@ -79,7 +81,8 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
             paramLabel = "N",
             defaultValue = "32",
             description =
-                    "Of N different states let one come to rest without further faults; 0: none (default: ${DEFAULT-VALUE}).")
+                    "Run one in N states to completion without further faults; 0 disables this"
+                            + " (default: ${DEFAULT-VALUE}).")
     private int runOutOneIn;
 
     @Option(
@@ -87,15 +90,16 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
             paramLabel = "N",
             defaultValue = "16",
             description =
-                    "In one of N states load a copy from a snapshot and compare; 0: none (default: ${DEFAULT-VALUE}).")
+                    "Check that a snapshot restores the state, in one in N states; 0 disables this"
+                            + " (default: ${DEFAULT-VALUE}).")
     private int copyOneIn;
 
     @Option(
             names = "--walks",
             paramLabel = "W",
             description = {
-                "Instead of every choice, take choices at random on W walks of each scenario: deeper, and no proof.",
-                "A walk that fails is cut down."
+                "Run W random walks per scenario, which go deeper but are not exhaustive.",
+                "A failing walk is minimised."
             })
     private Long walks;
 
@@ -103,7 +107,7 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
             names = "--walk-length",
             paramLabel = "L",
             defaultValue = "45",
-            description = "Most choices of a walk (default: ${DEFAULT-VALUE}).")
+            description = "Maximum number of steps per walk (default: ${DEFAULT-VALUE}).")
     private int walkLength;
 
     @Option(
@@ -117,7 +121,8 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
             names = "--path",
             paramLabel = "C1,C2,…",
             description =
-                    "Take these choices of --scenario, like call.0.0,in.0.0, and print what happens.")
+                    "Replay these choices in --scenario, such as call.0.0,in.0.0, and print each"
+                            + " step.")
     private String path;
 
     @Option(names = "--list", description = "Print the scenarios.")
@@ -149,7 +154,7 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
         }
     }
 
-    /** Ctrl-C stops what is under way, and waits until it is reported. */
+    /** Runs the search. Ctrl-C stops it and waits until the results so far are printed. */
     private void search(final List<Scenario> scenarios) {
         try (Cleanup stop = new Cleanup("explore-stop", this::stop)) {
             try {
@@ -174,7 +179,7 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
         }
     }
 
-    /** Whether there is time for one more scenario, which this stops. */
+    /** Registers how to stop the next scenario, and returns false if Ctrl-C was already pressed. */
     private boolean mayBegin(final Runnable stop) {
         stopCurrent = stop;
         return !isStopped;
@@ -193,7 +198,7 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
         Checks.range("--walks", walks, 1, Integer.MAX_VALUE);
         Checks.check(
                 walks == null || depth == null && maxTime == null,
-                "--walks goes with neither --depth nor --max-time");
+                "--walks cannot be combined with --depth or --max-time");
         Checks.check(maxTime == null || !maxTime.isZero(), "--max-time is more than 0");
         Checks.range("--copy", copyOneIn, 0, Integer.MAX_VALUE);
         Checks.check(path == null || name != null, "--path needs --scenario");
@@ -223,7 +228,7 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
         if (failure != null) {
             throw new CheckFailed(failure);
         }
-        out.println("everything holds, and everything comes to rest");
+        out.println("all checks passed, and the cluster became idle");
     }
 
     // ---- walks
@@ -239,7 +244,7 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
             }
             final Walker.Walks result = walker.run(seed, walks, progress::event);
             out.printf(
-                    "%s: %,d walks, %,d choices taken, each walk let come to rest, %.0f s%n",
+                    "%s: %,d walks, %,d choices taken, each walk run to completion, %.0f s%n",
                     scenario.name(), result.walks(), result.choices(), result.seconds());
             final Map<String, Object> map = new LinkedHashMap<>();
             map.put("scenario", scenario.name());
@@ -299,12 +304,13 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
 
     private void print(final Exploration result) {
         out.printf(
-                "%s: %,d different states, %,d choices taken, all to depth %d%s, %,d let come to rest, %.0f s%n",
+                "%s: %,d different states, %,d choices taken, all to depth %d%s, %,d run to"
+                        + " completion, %.0f s%n",
                 result.scenario(),
                 result.distinct(),
                 result.transitions(),
                 result.depth(),
-                result.isWhole() ? " (nothing is beyond)" : "",
+                result.isWhole() ? " (no deeper states)" : "",
                 result.runOuts(),
                 result.seconds());
         if (result.violation() != null) {
@@ -316,7 +322,7 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
         out.printf(
                 "%s: VIOLATION%s: %s%n  again: berth explore --scenario %s --path %s%n",
                 scenario,
-                violation.inRunOut() ? " when nothing more goes wrong" : "",
+                violation.inRunOut() ? " while running to completion" : "",
                 violation.message(),
                 scenario,
                 violation.pathText());

@@ -27,12 +27,15 @@ import picocli.CommandLine.Option;
         name = "failover",
         description = {
             "Kills or pauses nodes of a new local cluster under load, and measures the effect on clients.",
-            "Every round waits for a healthy cluster, strikes a node, measures, starts the node again (STOP: lets it go "
-                    + "on after --stall) and waits until it has caught up and all nodes have one state. The gap is the longest time "
-                    + "without a placement while placements were asked for; the load is open loop, latency counts from the intended "
-                    + "start. With --soak the cluster is left alone for a while, and terms that no strike explains are counted.",
-            "Exits with 1 when an invocation is lost or does not run, a slot was granted twice, a warm sandbox was lost, the states "
-                    + "differ, or a calm run (--kills 0) had an election."
+            "Each round waits for a healthy cluster, sends a signal to a node, and restarts the"
+                    + " node (or resumes it after --stall). It then waits until all nodes have the"
+                    + " same state. The reported gap is the longest time in which calls waited but"
+                    + " none was placed. The load is open loop, so latency counts from each call's"
+                    + " intended start. With --soak, the cluster then runs without faults, and"
+                    + " unexpected elections are counted.",
+            "Exits with 1 if an invocation is lost or does not run, a slot is granted twice, a"
+                    + " warm sandbox is lost, the nodes' states differ, or a run with --kills 0"
+                    + " has an election."
         })
 public final class FailoverCommand extends ReportingCommand implements ProofCommand {
     private static final int MAX_ROUNDS = 10_000;
@@ -43,29 +46,28 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
     @Option(
             names = "--kills",
             paramLabel = "N",
-            description = "Rounds, 0 to 10000 (default: 5; 0 with --soak).")
+            description = "Number of rounds, 0 to 10000 (default: 5; 0 with --soak).")
     private Integer kills;
 
     @Option(
             names = "--signal",
             paramLabel = "KILL|TERM|STOP",
             defaultValue = "KILL",
-            description = "What strikes a node (default: ${DEFAULT-VALUE}).")
+            description = "Signal to send to the node (default: ${DEFAULT-VALUE}).")
     private String signal;
 
     @Option(
             names = "--target",
             paramLabel = "leader|follower|any",
             defaultValue = "leader",
-            description = "Which node is struck (default: ${DEFAULT-VALUE}).")
+            description = "Node that gets the signal (default: ${DEFAULT-VALUE}).")
     private String target;
 
     @Option(
             names = "--stall",
             paramLabel = "DURATION",
             defaultValue = "5s",
-            description =
-                    "How long a node stands still with --signal STOP (default: ${DEFAULT-VALUE}).")
+            description = "How long --signal STOP pauses the node (default: ${DEFAULT-VALUE}).")
     private Duration stall;
 
     @Option(
@@ -73,57 +75,55 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
             paramLabel = "N",
             defaultValue = "0",
             description =
-                    "Take a snapshot after every N rounds, so that a node has less to replay; 0: never (default:"
-                            + " ${DEFAULT-VALUE}).")
+                    "Take a snapshot every N rounds to shorten log replay; 0 disables this"
+                            + " (default: ${DEFAULT-VALUE}).")
     private int snapshotEvery;
 
     @Option(
             names = "--soak",
             paramLabel = "DURATION",
-            description = "Watch for elections for so long without strikes, after the rounds.")
+            description = "After the rounds, run this long without faults and count elections.")
     private Duration soak = Duration.ZERO;
 
     @Option(
             names = "--rate",
             paramLabel = "R",
             defaultValue = "1000",
-            description = "Invocations a second (default: ${DEFAULT-VALUE}).")
+            description = "Invocations per second (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(
             names = {"--profile", "--failover-profile"},
             paramLabel = "default|fast",
             defaultValue = "default",
-            description =
-                    "How soon a dead leader is replaced: default or fast (default: ${DEFAULT-VALUE}).")
+            description = "Failover timeouts: default or fast (default: ${DEFAULT-VALUE}).")
     private String failoverProfile;
 
     @Option(
             names = "--threads",
             paramLabel = "dev|low-latency",
             defaultValue = "dev",
-            description = "Threads of a node (default: ${DEFAULT-VALUE}).")
+            description = "Node threading profile (default: ${DEFAULT-VALUE}).")
     private String threads;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description =
-                    "Seed of which node is struck, and when in a round (default: ${DEFAULT-VALUE}).")
+            description = "Random seed for which node fails, and when (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description = "Draw latency over time with the strikes marked, as .png or .svg.")
+            description = "Plot latency over time to FILE, .png or .svg, with faults marked.")
     private Path plot;
 
     @Option(
             names = "--node-property",
             hidden = true,
             paramLabel = "KEY=VALUE",
-            description = "A further property of every node.")
+            description = "Extra configuration property for every node.")
     private Map<String, String> nodeProperties = new LinkedHashMap<>();
 
     @Option(

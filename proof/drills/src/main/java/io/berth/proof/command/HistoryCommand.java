@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code berth history}. */
-@Command(name = "history", description = "Looks at what clients and workers have recorded.")
+@Command(name = "history", description = "Inspects the histories that clients and workers record.")
 @Subcommands({HistoryCommand.CheckCommand.class})
 public final class HistoryCommand implements ProofCommand {
     /** {@code berth history check}. */
@@ -26,10 +26,11 @@ public final class HistoryCommand implements ProofCommand {
             name = "check",
             description = {
                 "Checks the protocol's guarantees, using only what clients and workers recorded.",
-                "DIR holds a file of each process start; all of them are read in the order of their times. Workers record with "
-                        + "berth.worker.history.dir, loads with 'berth soak --history DIR', a local cluster with 'berth cluster start "
-                        + "--history'. Files of processes that were killed are read up to their last whole record.",
-                "Exits with 1 unless every promise holds and nothing is missing."
+                "DIR holds one file per process start, and the files are merged by time. To record"
+                        + " a history, set berth.worker.history.dir on workers, or use 'berth soak"
+                        + " --history DIR' or 'berth cluster start --history'. The file of a"
+                        + " killed process is read up to its last complete record.",
+                "Exits with 1 if a guarantee is violated or records are missing."
             })
     static final class CheckCommand extends ReportingCommand {
         @Parameters(paramLabel = "DIR", description = "Directory of the history.")
@@ -37,18 +38,17 @@ public final class HistoryCommand implements ProofCommand {
 
         @Option(
                 names = "--others",
-                description =
-                        "There are clients or workers that record nothing: what begins may be theirs.")
+                description = "Allow for clients or workers that record no history.")
         private boolean others;
 
         @Option(
                 names = "--late",
                 paramLabel = "DURATION",
                 description =
-                        "Also fail where the end of a call was told later than this after its deadline.")
+                        "Also fail if an outcome arrives more than DURATION after its deadline.")
         private Duration late;
 
-        @Option(names = "--promises", description = "Say what each promise means.")
+        @Option(names = "--promises", description = "Explain each guarantee that is checked.")
         private boolean promises;
 
         @Override

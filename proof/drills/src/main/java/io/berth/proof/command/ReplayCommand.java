@@ -29,21 +29,24 @@ import picocli.CommandLine.Parameters;
         name = "replay",
         description = {
             "Replays a trace of a real cloud on a running cluster, through the real client.",
-            "Makes the trace's tenants and functions with their memory, calls them open loop at the trace's times, in "
-                    + "synthetic sandboxes that take the trace's run times, and deletes the functions. --speed divides every time, "
-                    + "durations like arrivals. Tenants stay, as limits do.",
-            "TRACE_DIR holds invocations, durations and memory in the form of the Azure Functions trace of 2019, as "
-                    + ".csv or .csv.gz; '-' is the sample of 200 functions and a day that comes with Berth.",
-            "Synthetic sandboxes take no memory, but the trace's is counted: give the workers enough of it "
-                    + "('berth cluster start --worker-memory 8388608' for the sample).",
-            "Exits with 1 unless the generator kept up, every call has an end, none is lost, and enough completed."
+            "Creates the trace's tenants and synthetic functions, calls them open loop with the"
+                    + " trace's arrival and run times, and deletes the functions. The tenants and"
+                    + " their limits remain. --speed divides both arrival times and durations.",
+            "TRACE_DIR holds the invocations, durations and memory files of a trace in the Azure"
+                    + " Functions 2019 format, as .csv or .csv.gz. Use '-' for the bundled sample:"
+                    + " one day of 200 functions.",
+            "Synthetic sandboxes use no memory, but their size in the trace counts against the"
+                    + " workers' capacity. For the sample, use 'berth cluster start"
+                    + " --worker-memory 8388608'.",
+            "Exits with 1 if the load generator falls behind, a call has no known outcome, or too"
+                    + " few calls complete."
         })
 public final class ReplayCommand extends ReportingCommand implements ProofCommand {
     private static final long MAX_INVOCATIONS = 50_000_000;
 
     @Parameters(
             paramLabel = "TRACE_DIR",
-            description = "Directory with the files of the trace, or '-'.")
+            description = "Trace directory, or '-' for the bundled sample.")
     private String directory;
 
     @Option(
@@ -51,20 +54,21 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
             paramLabel = "X",
             defaultValue = "1",
             description =
-                    "How many times as fast, 1 to 10000; 24: a day in an hour (default: ${DEFAULT-VALUE}).")
+                    "Speed-up, 1 to 10000; 24 replays a day in an hour (default:"
+                            + " ${DEFAULT-VALUE}).")
     private int speed;
 
     @Option(
             names = "--from",
             paramLabel = "MINUTE",
             defaultValue = "0",
-            description = "First minute that is replayed, from 0 (default: ${DEFAULT-VALUE}).")
+            description = "First minute to replay, from 0 (default: ${DEFAULT-VALUE}).")
     private int fromMinute;
 
     @Option(
             names = "--to",
             paramLabel = "MINUTE",
-            description = "Minute before which it ends (default: the end of the trace).")
+            description = "Stop before this minute (default: the end of the trace).")
     private Integer toMinute;
 
     @Option(
@@ -72,23 +76,22 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
             paramLabel = "N",
             defaultValue = "0",
             description =
-                    "Day 1 to 14 where TRACE_DIR holds several (files with .dNN. in the name); 0: one day only.")
+                    "Day to read, 1 to 14, from files with .dNN. in their names; 0 if TRACE_DIR"
+                            + " holds only one day.")
     private int day;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description =
-                    "Seed of arrivals within a minute and of run times (default: ${DEFAULT-VALUE}).")
+            description = "Random seed for arrivals and run times (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
             names = "--start-up",
             paramLabel = "DURATION",
             defaultValue = "1s",
-            description =
-                    "How long a sandbox takes to start, in times of the trace, which does not say (default: ${DEFAULT-VALUE}).")
+            description = "Sandbox start-up time, before the speed-up (default: ${DEFAULT-VALUE}).")
     private Duration startUp;
 
     @Option(
@@ -96,15 +99,15 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
             paramLabel = "DURATION",
             defaultValue = "10m",
             description =
-                    "An idle sandbox is kept this long, in times of the trace (default: ${DEFAULT-VALUE}).")
+                    "How long idle sandboxes are kept, before the speed-up (default:"
+                            + " ${DEFAULT-VALUE}).")
     private Duration keepAlive;
 
     @Option(
             names = "--longest-run",
             paramLabel = "DURATION",
             defaultValue = "15m",
-            description =
-                    "Longer runs are cut to this, in times of the trace (default: ${DEFAULT-VALUE}).")
+            description = "Cap on run times, before the speed-up (default: ${DEFAULT-VALUE}).")
     private Duration longestRun;
 
     @Option(
@@ -120,14 +123,15 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
             paramLabel = "N",
             defaultValue = "2",
             description =
-                    "Clients on the one thread of the generator, 1 to 64, each with 4096 open calls at most (default: ${DEFAULT-VALUE}).")
+                    "Number of clients, 1 to 64, each with up to 4096 open calls (default:"
+                            + " ${DEFAULT-VALUE}).")
     public int clients;
 
     @Option(
             names = "--tenant-concurrency",
             paramLabel = "N",
             defaultValue = "10000",
-            description = "Concurrency limit that each tenant gets (default: ${DEFAULT-VALUE}).")
+            description = "Concurrency limit of each tenant (default: ${DEFAULT-VALUE}).")
     public int tenantConcurrency;
 
     @Option(
@@ -150,15 +154,16 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
             names = "--hgrm",
             paramLabel = "FILE",
             description = {
-                "Write total latencies as a percentile distribution of HdrHistogram, in microseconds; beside FILE also "
-                        + "the parts, with -placement, -overhead, -lateness, -warm, -cold and -queued before the ending."
+                "Write total latencies in microseconds as an HdrHistogram percentile distribution."
+                        + " Also writes files with the suffixes -placement, -overhead, -lateness,"
+                        + " -warm, -cold and -queued."
             })
     private Path hgrm;
 
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description = "Also draw it over the minutes of the trace: a .png or .svg.")
+            description = "Plot the results per trace minute to FILE, .png or .svg.")
     private Path plot;
 
     @Mixin private ConnectOptions connection;

@@ -36,11 +36,13 @@ import picocli.CommandLine.Spec;
         name = "simulate",
         description = {
             "Runs a day of a trace through the balancer, clients and workers in virtual time.",
-            "It makes the decisions of a cluster on modelled CPUs, without processes, and reports warm rate, cold starts, "
-                    + "waits, rejections, slowdown, and the use of memory and CPUs.",
-            "TRACE_DIR holds invocations, durations and memory in the form of the Azure Functions trace of 2019, as "
-                    + ".csv or .csv.gz; '-' is the sample of 200 functions and a day that comes with Berth.",
-            "What the figures mean: docs/placement.md."
+            "Runs the real placement logic on modelled CPUs, without starting processes. Reports"
+                    + " warm rate, cold starts, waits, rejections, slowdown, and memory and CPU"
+                    + " use.",
+            "TRACE_DIR holds the invocations, durations and memory files of a trace in the Azure"
+                    + " Functions 2019 format, as .csv or .csv.gz. Use '-' for the bundled sample:"
+                    + " one day of 200 functions.",
+            "See docs/placement.md for the definitions of the figures."
         })
 public final class SimulateCommand extends ReportingCommand implements ProofCommand {
     private static final double LEAST_SCALE = 0.001;
@@ -56,7 +58,7 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
     @Parameters(
             paramLabel = "TRACE_DIR",
             arity = "0..1",
-            description = "Directory with the files of the trace, or '-'.")
+            description = "Trace directory, or '-' for the bundled sample.")
     private String directory;
 
     @Option(
@@ -91,8 +93,8 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
             names = "--compare",
             paramLabel = "P1,P2,…",
             description = {
-                "One run for each item: a policy (with the keep-alive of --keep-alive), a keep-alive (with the policy "
-                        + "of --policy), or policy/keep-alive."
+                "Run once per item. An item is a policy, a keep-alive or policy/keep-alive;"
+                        + " --policy and --keep-alive supply the part that it omits."
             })
     private String compare;
 
@@ -100,7 +102,8 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
             names = "--workers",
             paramLabel = "N",
             description =
-                    "Workers of the fleet (default: as hold 3.3 times what the trace's runs take on average).")
+                    "Number of workers (default: enough for 3.3 times the average memory of the"
+                            + " trace's running calls).")
     private Integer workers;
 
     @Option(
@@ -121,8 +124,7 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
     @Option(
             names = "--start-up",
             paramLabel = "DURATION",
-            description =
-                    "How long a sandbox takes to start; the trace does not say (default: 1s).")
+            description = "Sandbox start-up time (default: 1s).")
     private Duration startUp;
 
     @Option(
@@ -130,27 +132,28 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
             paramLabel = "DURATION",
             defaultValue = "10m",
             description =
-                    "Time of --keep-alive fixed, and of histogram where it knows too little (default: ${DEFAULT-VALUE}).")
+                    "Idle time for --keep-alive fixed, and for histogram until it has enough"
+                            + " samples (default: ${DEFAULT-VALUE}).")
     private Duration keepAliveTime;
 
     @Option(
             names = "--deadline",
             paramLabel = "DURATION",
             defaultValue = "1m",
-            description = "An invocation waits at most this long (default: ${DEFAULT-VALUE}).")
+            description = "Maximum wait for a placement (default: ${DEFAULT-VALUE}).")
     private Duration deadline;
 
     @Option(
             names = "--max-queued",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Most waiting invocations of a function (default: ${DEFAULT-VALUE}).")
+            description = "Maximum queued invocations per function (default: ${DEFAULT-VALUE}).")
     private int maxQueued;
 
     @Option(
             names = "--minutes",
             paramLabel = "N",
-            description = "Minutes of the trace, from its first on (default: 1440).")
+            description = "Simulate the first N minutes of the trace (default: 1440).")
     private Integer minutes;
 
     @Option(
@@ -158,7 +161,8 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
             paramLabel = "N",
             defaultValue = "0",
             description =
-                    "Day 1 to 14 where TRACE_DIR holds several (files with .dNN. in the name); 0: one day only.")
+                    "Day to read, 1 to 14, from files with .dNN. in their names; 0 if TRACE_DIR"
+                            + " holds only one day.")
     private int day;
 
     @Option(
@@ -179,13 +183,14 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
             paramLabel = "N",
             defaultValue = "1",
             description =
-                    "Seed of arrivals within a minute, run times and placement (default: ${DEFAULT-VALUE}).")
+                    "Random seed for arrivals, run times and placement (default:"
+                            + " ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description = "Also draw the runs: a .png or .svg of four charts.")
+            description = "Plot the results to FILE, .png or .svg.")
     private Path plot;
 
     @Override
@@ -193,7 +198,7 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
         JsonReport.checkWritable(plot);
         PlotFile.checkEnding(plot);
         final List<PolicyPair> pairs = Checks.valid(this::pairs);
-        // Settings that are wrong whatever the trace is are told before it is read.
+        // Report invalid settings before spending time on reading the trace.
         checkWorkload();
         final DaySettings given = settings();
         final Trace read =
@@ -259,7 +264,7 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
         return factor >= LEAST_SCALE && factor <= 1 / LEAST_SCALE;
     }
 
-    /** If the size of the fleet depends on the trace, it is the largest until {@link #fitted}. */
+    /** Builds the settings. A fleet sized by the trace has the maximum until {@link #fitted}. */
     private DaySettings settings() {
         return Checks.valid(
                 () ->

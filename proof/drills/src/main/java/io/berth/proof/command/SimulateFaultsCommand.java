@@ -33,9 +33,10 @@ import picocli.CommandLine.Option;
         name = "simulate-faults",
         description = {
             "Simulates whole clusters from seeds, one thread each, with every kind of fault.",
-            "The real state machine and the real client and worker protocols run under a simulated log, network and "
-                    + "clock, and a checker sees every entry. A seed that fails is cut down to a short history that --replay "
-                    + "runs again. Ctrl-C ends it with the summary so far. What is checked: docs/simulation.md."
+            "Runs the real state machine and the real client and worker protocols on a simulated"
+                    + " log, network and clock, and checks every log entry. A failing seed is"
+                    + " minimised to a short history for --replay. Ctrl-C stops and prints the"
+                    + " summary so far. See docs/simulation.md for the checks."
         })
 public final class SimulateFaultsCommand extends ReportingCommand implements ProofCommand {
     private static final int MAX_ENTRIES = 100_000_000;
@@ -48,7 +49,7 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "How many seeds, one after the other; needed unless --replay is given.")
+            description = "Number of consecutive seeds; required unless --replay is given.")
     private Long seeds;
 
     @Option(
@@ -63,34 +64,35 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
             paramLabel = "E",
             defaultValue = "3000",
             description =
-                    "Log entries of each seed before faults stop and all must end (default: ${DEFAULT-VALUE}).")
+                    "Log entries per seed, after which faults stop and all calls must finish"
+                            + " (default: ${DEFAULT-VALUE}).")
     private int entries;
 
     @Option(
             names = "--restores",
             description = {
-                "Put all nodes back to an older snapshot now and then, without the log since, "
-                        + "and raise the cell epoch."
+                "Occasionally restore all nodes from an older snapshot, discard the later log, and"
+                        + " raise the cluster epoch."
             })
     private boolean restores;
 
     @Option(
             names = "--bookings",
-            description = "Clients book in every seed (default: in half of the seeds).")
+            description = "Use bookings in every seed (default: in half of the seeds).")
     private boolean bookings;
 
     @Option(
             names = "--threads",
             paramLabel = "T",
             defaultValue = "1",
-            description = "Seeds that run at a time (default: ${DEFAULT-VALUE}).")
+            description = "Number of seeds to run in parallel (default: ${DEFAULT-VALUE}).")
     private int threads;
 
     @Option(
             names = "--history",
             paramLabel = "FILE",
             description = {
-                "Where the shortest history found of the first seed that fails goes (default:",
+                "File for the minimised history of the first failing seed (default:",
                 "simulate-faults-SEED.json in the current directory)."
             })
     private Path history;
@@ -98,10 +100,10 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
     @Option(
             names = "--replay",
             paramLabel = "FILE",
-            description = "Run a history again and print what happened last.")
+            description = "Replay a history and print its last events.")
     private Path replay;
 
-    @Option(names = "--no-shrink", description = "Write the history of a seed that fails as it is.")
+    @Option(names = "--no-shrink", description = "Do not minimise the history of a failing seed.")
     private boolean isWhole;
 
     private final Supplier<Tampering> tampering;
@@ -123,7 +125,7 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
             checkOptions();
             sweep();
         } else if (seeds != null || history != null) {
-            throw new UserError("--replay goes with neither --seeds nor --history");
+            throw new UserError("--replay cannot be combined with --seeds or --history");
         } else {
             replay(FailureFile.read(replay));
         }
@@ -175,7 +177,7 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
         }
     }
 
-    /** At the end, and when the JVM is told to end. */
+    /** Stops the sweep and prints the summary, on completion or on JVM shutdown. */
     private void finish(
             final SeedSweep sweep, final ProgressLine progress, final CountDownLatch done) {
         sweep.stop();
@@ -250,8 +252,8 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
             writeJson(report(failure));
             throw new CheckFailed(
                     read.isSame(failure)
-                            ? "the history fails as it did"
-                            : "the history fails, but otherwise than it did");
+                            ? "the history reproduces the failure"
+                            : "the history fails in a different way than recorded");
         }
         out.println("the history does not fail any more");
         writeJson(report(null));

@@ -19,8 +19,7 @@ final class SimulateLoadOptions {
             names = "--cores",
             paramLabel = "N",
             split = ",",
-            description =
-                    "Cores of each worker; the numbers of a list are used in turn (default: 16).")
+            description = "Cores per worker; a list is assigned round-robin (default: 16).")
     private List<Integer> cores;
 
     @Option(
@@ -33,7 +32,9 @@ final class SimulateLoadOptions {
             names = "--crowded-by",
             paramLabel = "PERCENT",
             defaultValue = "75",
-            description = "Part of their cores that is taken, 1 to 95 (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Share of a crowded worker's cores that other programs take, 1 to 95 (default:"
+                            + " ${DEFAULT-VALUE}).")
     private int crowdedBy;
 
     @Option(
@@ -46,20 +47,19 @@ final class SimulateLoadOptions {
             names = "--slow-speed",
             paramLabel = "PERCENT",
             defaultValue = "50",
-            description = "Speed of their cores, 5 to 99 (default: ${DEFAULT-VALUE}).")
+            description = "Speed of a slow worker's cores, 5 to 99 (default: ${DEFAULT-VALUE}).")
     private int slowSpeed;
 
     @Option(
             names = "--start-cpu",
             paramLabel = "DURATION",
-            description = "Part of --start-up that computes (default: half of it).")
+            description = "CPU time within --start-up (default: half of it).")
     private Duration startCpu;
 
     @Option(
             names = "--warm-up",
             paramLabel = "DURATION",
-            description =
-                    "Time at the beginning that slowdown and CPU use leave out (default: 0s).")
+            description = "Initial time excluded from slowdown and CPU use (default: 0s).")
     private Duration warmUp;
 
     @Option(
@@ -83,7 +83,7 @@ final class SimulateLoadOptions {
             description = "Calls do not set mayWait, as with a front end's default settings.")
     private boolean noWait;
 
-    /** Sets these options in a draft that has its start-up time. */
+    /** Copies these options into a draft whose start-up time is already set. */
     void fill(final DaySettings.Draft draft, final boolean isHot) {
         draft.startCpuNs = startCpu == null ? draft.startUpNs / 2 : startCpu.toNanos();
         draft.warmUpNs = requireNonNullElse(warmUp, isHot ? HOT_WARM_UP : Duration.ZERO).toNanos();

@@ -10,14 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** The cluster under {@code berth soak}, and what is done to it meanwhile. */
+/** The options of {@code berth soak} for the cluster, and for failovers and snapshots. */
 final class SoakClusterOptions {
     private static final Duration SHORTEST_BETWEEN = Duration.ofSeconds(10);
 
     @Option(
             names = "--start",
-            description =
-                    "Start a local cluster for the soak, with a supervisor, and end it afterwards; --dir is not used.")
+            description = "Start a supervised local cluster and stop it afterwards; ignores --dir.")
     private boolean start;
 
     @Option(
@@ -30,44 +29,44 @@ final class SoakClusterOptions {
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Nodes, with --start (default: ${DEFAULT-VALUE}).")
+            description = "Number of nodes, with --start (default: ${DEFAULT-VALUE}).")
     private int nodes;
 
     @Option(
             names = "--workers",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Workers, with --start (default: ${DEFAULT-VALUE}).")
+            description = "Number of workers, with --start (default: ${DEFAULT-VALUE}).")
     private int workers;
 
     @Option(
             names = "--profile",
             paramLabel = "dev|low-latency",
             defaultValue = "dev",
-            description = "Threads of a node, with --start (default: ${DEFAULT-VALUE}).")
+            description = "Node threading profile, with --start (default: ${DEFAULT-VALUE}).")
     private String profile;
 
     @Option(
             names = "--failover-profile",
             paramLabel = "default|fast",
             defaultValue = "default",
-            description =
-                    "How soon a dead leader is replaced, with --start (default: ${DEFAULT-VALUE}).")
+            description = "Failover timeouts, with --start (default: ${DEFAULT-VALUE}).")
     private String failoverProfile;
 
     @Option(
             names = "--node-property",
             hidden = true,
             paramLabel = "KEY=VALUE",
-            description = "A further property of every node, with --start.")
+            description = "Extra configuration property for every node, with --start.")
     private Map<String, String> nodeProperties = new LinkedHashMap<>();
 
     @Option(
             names = "--failover-every",
             paramLabel = "DURATION",
             description = {
-                "With --start: strike the leader every DURATION, from 10s on, and have it come back; each round must end "
-                        + "with all nodes in one state. The last strike is 45 s before the end at the latest."
+                "With --start: send --signal to the leader every DURATION (at least 10s), bring it"
+                        + " back, and check that all nodes have the same state. No failover starts"
+                        + " in the last 45 s."
             })
     private Duration failoverEvery = Duration.ZERO;
 
@@ -76,7 +75,7 @@ final class SoakClusterOptions {
             paramLabel = "KILL|TERM|STOP",
             defaultValue = "KILL",
             description = {
-                "What strikes the leader; with STOP it stands still for 5 s (default: ${DEFAULT-VALUE})."
+                "Signal for the leader; STOP pauses it for 5 s (default: ${DEFAULT-VALUE})."
             })
     private String signal;
 
@@ -84,15 +83,14 @@ final class SoakClusterOptions {
             names = "--snapshot-every",
             paramLabel = "DURATION",
             description = {
-                "Of a local cluster: take a snapshot every DURATION, from 10s on, and purge the log; then the log must not "
-                        + "keep growing either."
+                "On a local cluster, take a snapshot and purge the log every DURATION (at least"
+                        + " 10s). The test then also fails if the log keeps growing."
             })
     private Duration snapshotEvery = Duration.ZERO;
 
     @Option(
             names = "--no-gc",
-            description =
-                    "Fail when a node of the local cluster collected garbage while it was measured.")
+            description = "Fail if a local node collects garbage during the measurement.")
     private boolean noCollections;
 
     @Option(
@@ -100,21 +98,18 @@ final class SoakClusterOptions {
             paramLabel = "DURATION",
             defaultValue = "1m",
             description = {
-                "Time at the start of each process in which growth does not count; a quarter of its time where that is "
-                        + "longer (default: ${DEFAULT-VALUE})."
+                "Ignore resource growth for this long after a process starts, or for a quarter of"
+                        + " its run if that is longer (default: ${DEFAULT-VALUE})."
             })
     private Duration settle;
 
-    /** Whether a cluster is to be started. */
     boolean starts() {
         return start;
     }
 
-    /** Checks what does not go together. */
+    /** Rejects invalid combinations of options. */
     void check(final boolean isLocal) {
-        Checks.check(
-                failoverEvery.isZero() || start,
-                "--failover-every strikes a cluster of its own: give --start");
+        Checks.check(failoverEvery.isZero() || start, "--failover-every needs --start");
         Checks.check(keep == null || start, "--keep needs --start");
         Checks.check(
                 start || isLocal || snapshotEvery.isZero() && !noCollections,
@@ -132,7 +127,7 @@ final class SoakClusterOptions {
                 option + " is 10s to 24h");
     }
 
-    /** The cluster to start. */
+    /** Returns the configuration of the cluster that {@code --start} starts. */
     LocalClusterContext context() {
         final LocalClusterContext context =
                 new LocalClusterContext()
@@ -145,7 +140,7 @@ final class SoakClusterOptions {
         return context;
     }
 
-    /** What is done meanwhile. */
+    /** Returns the schedule of failovers and snapshots during the soak test. */
     SoakSettings.Maintenance maintenance(final SoakLoadOptions load) {
         final int strikes = failoverEvery.isZero() ? 0 : (int) load.length.dividedBy(failoverEvery);
         return new SoakSettings.Maintenance(

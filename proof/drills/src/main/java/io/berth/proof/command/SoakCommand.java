@@ -23,13 +23,13 @@ import picocli.CommandLine.Option;
         name = "soak",
         description = {
             "Invokes synthetic functions through the real client, for as long as you like, and reports latencies.",
-            "Open loop: every invocation has its intended start beforehand and latency counts from there, so an answer "
-                    + "that comes late delays nothing and hides nothing (no coordinated omission). Warm and cold apart; placement "
-                    + "(intended start to placement) and total (to the result, run time included). A line every minute.",
-            "Of a local cluster it watches every process: memory, file handles, shared memory, threads, files, counters "
-                    + "and garbage collections.",
-            "Exits with 1 unless every invocation has an end, none is lost, enough of them completed, and no process "
-                    + "keeps growing."
+            "The load is open loop: latency counts from each call's scheduled start, which avoids"
+                    + " coordinated omission. Reports the time to placement and to the result,"
+                    + " separately for warm and cold calls, and prints a line every minute.",
+            "On a local cluster, also watches each process's memory, file handles, shared memory,"
+                    + " threads, files, counters and garbage collections.",
+            "Exits with 1 if a call has no known outcome, too few calls complete, or a process's"
+                    + " resource use keeps growing."
         })
 public final class SoakCommand extends ReportingCommand implements ProofCommand {
     @Mixin private SoakLoadOptions load;
@@ -46,14 +46,15 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
             paramLabel = "DURATION",
             defaultValue = "1m",
             description =
-                    "An idle sandbox is stopped after this; short ones give cold starts (default: ${DEFAULT-VALUE}).")
+                    "How long idle sandboxes are kept; a short time causes cold starts (default:"
+                            + " ${DEFAULT-VALUE}).")
     private Duration keepAlive;
 
     @Option(
             names = "--deadline",
             paramLabel = "DURATION",
             defaultValue = "30s",
-            description = "Every call has an end by then (default: ${DEFAULT-VALUE}).")
+            description = "Deadline of each call (default: ${DEFAULT-VALUE}).")
     private Duration deadline;
 
     @Option(
@@ -68,8 +69,9 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
             names = "--hgrm",
             paramLabel = "FILE",
             description = {
-                "Write total latencies as a percentile distribution of HdrHistogram, in microseconds; beside FILE also "
-                        + "the parts, with -warm, -cold, -queued and -placement before the ending."
+                "Write total latencies in microseconds as an HdrHistogram percentile distribution."
+                        + " Also writes files with the suffixes -warm, -cold, -queued and"
+                        + " -placement."
             })
     private Path hgrm;
 
@@ -77,25 +79,24 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
             names = "--hlog",
             paramLabel = "FILE",
             description = {
-                "Write the latencies of every second (of every 10 s beyond an hour) as an interval log of HdrHistogram, in "
-                        + "nanoseconds, tagged total and placement."
+                "Write an HdrHistogram interval log in nanoseconds, tagged total and placement."
+                        + " Intervals are 1 s, or 10 s in runs longer than an hour."
             })
     private Path hlog;
 
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description =
-                    "Draw latencies, rate and what the processes hold over time, as .png or .svg.")
+            description = "Plot latency, rate and resource use over time to FILE, .png or .svg.")
     private Path plot;
 
     @Option(
             names = "--history",
             paramLabel = "DIR",
             description = {
-                "Record every call in DIR, and check all that is there at the end. Workers record into it with --start, and "
-                        + "where 'berth cluster start --history' made it (its DIR/history); else only calls are checked. Takes about "
-                        + "320 bytes a call on disk."
+                "Record every call in DIR, about 320 bytes each, and check the history at the end."
+                        + " Workers are checked too with --start, or if DIR is the history"
+                        + " directory of 'berth cluster start --history'."
             })
     private Path history;
 

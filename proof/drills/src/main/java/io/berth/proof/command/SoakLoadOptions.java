@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The calls of {@code berth soak}. */
+/** The options of {@code berth soak} that define the load. */
 final class SoakLoadOptions {
     private static final int MAX_FUNCTIONS = 100_000;
     private static final int MAX_TENANTS = 1_000;
@@ -24,7 +24,7 @@ final class SoakLoadOptions {
             names = "--rate",
             paramLabel = "N",
             required = true,
-            description = "Invocations a second, from 1 on.")
+            description = "Invocations per second, at least 1.")
     int rate;
 
     @Option(
@@ -33,7 +33,8 @@ final class SoakLoadOptions {
             required = true,
             converter = DurationConverter.OfLength.class,
             description =
-                    "Length of what is measured, as 90s, 30m or 12h; a plain number is seconds. At most 168h.")
+                    "Time to measure, such as 90s, 30m or 12h, up to 168h. A plain number means"
+                            + " seconds.")
     Duration length;
 
     @Option(
@@ -42,21 +43,23 @@ final class SoakLoadOptions {
             defaultValue = "5",
             converter = DurationConverter.OfLength.class,
             description =
-                    "Time at the first rate before, not measured; a plain number is seconds (default: ${DEFAULT-VALUE}).")
+                    "Unmeasured time at the initial rate; a plain number means seconds (default:"
+                            + " ${DEFAULT-VALUE}).")
     Duration warmUp;
 
     @Option(
             names = "--ramp",
             paramLabel = "FROM:DURATION",
             description =
-                    "The rate grows evenly from FROM to --rate in this time, as 100:5m; then it stays.")
+                    "Change the rate linearly from FROM to --rate over DURATION, such as 100:5m.")
     private String ramp;
 
     @Option(
             names = "--bursts",
             paramLabel = "FACTOR:LENGTH:PERIOD",
             description =
-                    "In the last LENGTH of every PERIOD the rate is FACTOR times what it would be, as 3:10s:2m.")
+                    "Multiply the rate by FACTOR in the last LENGTH of every PERIOD, such as"
+                            + " 3:10s:2m.")
     private String bursts;
 
     @Option(
@@ -64,21 +67,20 @@ final class SoakLoadOptions {
             paramLabel = "N",
             defaultValue = "10",
             description =
-                    "Functions, called in turn unless --zipf is given; made for the soak, deleted after it; up to 100000"
-                            + " (default: ${DEFAULT-VALUE}).")
+                    "Number of temporary functions, up to 100000, called round-robin unless --zipf"
+                            + " is given (default: ${DEFAULT-VALUE}).")
     private int functions;
 
     @Option(
             names = "--zipf",
             paramLabel = "S",
-            description =
-                    "Call functions by popularity: the one of rank r in proportion to 1/r^S, above 0 to 5.")
+            description = "Call the function of rank r in proportion to 1/r^S, where 0 < S <= 5.")
     private Double zipf;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed of what is drawn at random (default: a new one, which is printed).")
+            description = "Random seed (default: a new seed, which is printed).")
     Long seed;
 
     @Option(
@@ -93,8 +95,8 @@ final class SoakLoadOptions {
             paramLabel = "R",
             defaultValue = "0",
             description = {
-                "Share of the calls, 0 to 0.5, that needs a sandbox to be started: these go to functions of their own, each "
-                        + "called again only when its sandbox has gone by itself (default: ${DEFAULT-VALUE})."
+                "Share of cold calls, 0 to 0.5. They go to extra functions, each called only after"
+                        + " its sandbox has expired (default: ${DEFAULT-VALUE})."
             })
     private double coldRatio;
 
@@ -103,8 +105,8 @@ final class SoakLoadOptions {
             paramLabel = "N",
             defaultValue = "8",
             description = {
-                "Length of every payload: 8 (the run time), or 24 to 65536; then the result is the payload, and is compared "
-                        + "with it (default: ${DEFAULT-VALUE})."
+                "Payload size: 8, or 24 to 65536 to have the payload echoed and verified (default:"
+                        + " ${DEFAULT-VALUE})."
             })
     int payloadBytes;
 
@@ -115,7 +117,7 @@ final class SoakLoadOptions {
             description = "How long each invocation runs (default: ${DEFAULT-VALUE}).")
     private Duration runTime;
 
-    /** Checks the ranges. */
+    /** Validates the options, and picks a random seed if none was given. */
     void check() {
         Checks.check(rate >= 1 && rate <= 1_000_000, "--rate is 1 to 1000000");
         Checks.check(
@@ -136,7 +138,6 @@ final class SoakLoadOptions {
         }
     }
 
-    /** Every call. */
     SoakSchedule schedule() {
         final RateShape shape =
                 Checks.valid(() -> new RateShape(rate, warmUp, length, ramp(), bursts()));

@@ -1,2 +1,2 @@
-/** One class for each command that proves or measures, as in {@link io.berth.ops.command}. */
+/** One class for each test or benchmark command, as in {@link io.berth.ops.command}. */
 package io.berth.proof.command;

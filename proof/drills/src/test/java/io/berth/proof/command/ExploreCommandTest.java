@@ -71,7 +71,7 @@ class ExploreCommandTest {
 
         out.reset();
         assertEquals(0, run("--scenario", "one-slot", "--path", path));
-        assertTrue(text(out).contains("everything holds"), text(out));
+        assertTrue(text(out).contains("all checks passed"), text(out));
     }
 
     @Test
@@ -108,7 +108,7 @@ class ExploreCommandTest {
         assertWrong("--walks is 1 to", "--walks", "0");
         assertWrong("--threads is 1 to 256", "--threads", "0");
         assertWrong("one is kind.a.b", "--scenario", "cancel", "--path", "call.0");
-        assertWrong("--walks goes with neither --depth", "--walks", "3", "--depth", "4");
+        assertWrong("--walks cannot be combined with --depth", "--walks", "3", "--depth", "4");
         assertWrong("--max-time is more than 0", "--max-time", "0s");
     }
 

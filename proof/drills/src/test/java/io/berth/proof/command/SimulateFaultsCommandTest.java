@@ -74,7 +74,7 @@ class SimulateFaultsCommandTest {
         assertEquals(1, runPlanted("--replay", history + ""));
         assertTrue(text().contains("fails at entry " + failure.get("entry").asLong()), text());
         assertTrue(text().contains(failure.get("reason").asText()), text());
-        assertEquals("the history fails as it did", reason());
+        assertEquals("the history reproduces the failure", reason());
     }
 
     @Test
@@ -103,7 +103,7 @@ class SimulateFaultsCommandTest {
         assertTrue(text().contains("--seed 1 --entries 3000 --bookings --restores"), text());
         assertTrue(FailureFile.read(Path.of(history)).settings().bookings());
         assertEquals(1, runPlanted("--replay", history));
-        assertEquals("the history fails as it did", reason());
+        assertEquals("the history reproduces the failure", reason());
     }
 
     @Test
@@ -129,7 +129,7 @@ class SimulateFaultsCommandTest {
         assertWrong("is no history: ", "--replay", text + "");
         assertWrong("is no history: it is not a JSON object", "--replay", list + "");
         assertWrong("is no history: seed is missing", "--replay", empty + "");
-        assertWrong("--replay goes with neither", "--replay", empty + "", "--seeds", "1");
+        assertWrong("--replay cannot be combined", "--replay", empty + "", "--seeds", "1");
         assertWrong("cannot write", "--seeds", "1", "--history", directory + "");
     }
 
